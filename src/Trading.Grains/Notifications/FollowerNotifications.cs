@@ -91,8 +91,15 @@ public static class FollowerNotifications
 
     private static DateTimeOffset? OpeningOf(TenderView tender, LotView lot)
     {
-        if (lot.Failure is not null || tender.IsDeadlineSuspended || tender.IsDeadlineHeld == true
-            || tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening)))
+        if (lot.Failure is not null)
+        {
+            return null;
+        }
+
+        var isSuspended = tender.IsDeadlineSuspended
+            || tender.IsDeadlineHeld == true
+            || tender.Stops.Any(stop => stop.Holds(lot.Id, TenderPhase.Opening));
+        if (isSuspended)
         {
             return null;
         }

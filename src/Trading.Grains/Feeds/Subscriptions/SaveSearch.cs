@@ -14,7 +14,8 @@ namespace Trading.Grains.Feeds;
 [By(IsForItself = true)]
 public sealed record SaveSearch(string Query, bool ByMail = false, bool InCalendar = false) : SubscriptionCommand
 {
-    internal override Decision<SubscriptionEvent> Decide(Subscriptions subscriptions, CommandEnvelope<SubscriptionCommand> act)
+    internal override Decision<SubscriptionEvent> Decide(
+        Subscriptions subscriptions, CommandEnvelope<SubscriptionCommand> act)
     {
         var own = subscriptions.SearchesOf(act.Actor);
         var before = own.FirstOrDefault(one => one.Query == Query);
@@ -28,7 +29,8 @@ public sealed record SaveSearch(string Query, bool ByMail = false, bool InCalend
             return FeedRefusal.TooManySearches;
         }
 
-        if (before?.ByMail == ByMail && before.InCalendar == InCalendar)
+        var isUnchanged = before?.ByMail == ByMail && before.InCalendar == InCalendar;
+        if (isUnchanged)
         {
             return Nothing;
         }

@@ -50,15 +50,40 @@ internal static class AwardLetterContent
     private static string? ReasonCannotWin(TenderContentContext facts, EvaluationResult result, PartyId bidder)
     {
         var (lot, verdict) = (facts.Lot, facts.Lot.Opening!.Verdicts!.VerdictOf(bidder));
-        return lot.Award.PassedOver.LastOrDefault(one => one.Candidate == bidder)?.Reason ?? (
-            (lot.Award.Determined?.Skipped ?? LotAwardLimitRules.Excluded(facts.Tender, lot))?.Contains(bidder) == true
-                ? facts.Term("兼投不兼中：贵单位可中的标段数已满（以确定本标段候选人时为准）")
-            : result.ScreenedOut?.Contains(bidder) == true ? $"贵单位的报价未入围，未参加评审。{OptionalTermDescriptions.Of(facts.Terms.Screening!).Zh}"
-            : result.Excluded?.Contains(bidder) == true ? ExclusionOf(facts, result, bidder)
-            : result.Admitted?.Contains(bidder) == false ? "第一信封未通过，报价未开启"
-            : verdict is { IsOpened: false } ? facts.Term("投标文件未能开启")
-            : verdict is not null && EvaluatedBidSelector.OfferOf(lot, verdict) > BudgetRules.CeilingOf(facts.Tender, lot) ? facts.Term("报价高于最高投标限价")
-            : null);
+        if (lot.Award.PassedOver.LastOrDefault(one => one.Candidate == bidder)?.Reason is { } reason)
+        {
+            return reason;
+        }
+
+        var atAwardLimit = lot.Award.Determined?.Skipped ?? LotAwardLimitRules.Excluded(facts.Tender, lot);
+        if (atAwardLimit?.Contains(bidder) == true)
+        {
+            return facts.Term("兼投不兼中：贵单位可中的标段数已满（以确定本标段候选人时为准）");
+        }
+
+        if (result.ScreenedOut?.Contains(bidder) == true)
+        {
+            return $"贵单位的报价未入围，未参加评审。{OptionalTermDescriptions.Of(facts.Terms.Screening!).Zh}";
+        }
+
+        if (result.Excluded?.Contains(bidder) == true)
+        {
+            return ExclusionOf(facts, result, bidder);
+        }
+
+        if (result.Admitted?.Contains(bidder) == false)
+        {
+            return "第一信封未通过，报价未开启";
+        }
+
+        if (verdict is { IsOpened: false })
+        {
+            return facts.Term("投标文件未能开启");
+        }
+
+        var isAboveCeiling = verdict is not null
+            && EvaluatedBidSelector.OfferOf(lot, verdict) > BudgetRules.CeilingOf(facts.Tender, lot);
+        return isAboveCeiling ? facts.Term("报价高于最高投标限价") : null;
     }
 
     private static string? ExclusionOf(TenderContentContext facts, EvaluationResult result, PartyId bidder)

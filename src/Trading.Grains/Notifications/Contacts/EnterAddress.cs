@@ -20,9 +20,10 @@ public sealed record EnterAddress(MessageChannel Channel, string Address, string
             return ContactRefusal.WrongFor(Channel);
         }
 
-        if (contacts.Of(Channel) is { } known
+        var isRepeated = contacts.Of(Channel) is { } known
             && known.Address == Address
-            && (known.IsConfirmed || act.ReceivedAt < known.Since + DoubleClickWindow))
+            && (known.IsConfirmed || act.ReceivedAt < known.Since + DoubleClickWindow);
+        if (isRepeated)
         {
             return Nothing;
         }

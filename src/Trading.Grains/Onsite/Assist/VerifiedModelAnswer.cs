@@ -39,15 +39,46 @@ public sealed partial record VerifiedModelAnswer(ModelAnswerOutcome Outcome, int
             return null;
         }
 
-        var text = maxLength == 0 ? null : string.Concat((raw.Text ?? "").Where(one => one == '\n' || !char.IsControl(one))).Trim();
-        VerifiedQuotation[] found = [.. given.Select(quote => VerifyQuotation(input, quote)).OfType<VerifiedQuotation>()];
+        var text = maxLength == 0
+            ? null
+            : string.Concat((raw.Text ?? "").Where(one => one == '\n' || !char.IsControl(one))).Trim();
+        VerifiedQuotation[] found =
+            [.. given.Select(quote => VerifyQuotation(input, quote)).OfType<VerifiedQuotation>()];
         var dropped = given.Length - found.Length;
-        var outcome = given.Length == 0 ? ModelAnswerOutcome.NoQuote
-            : dropped * 100 > given.Length * DroppedPercent ? ModelAnswerOutcome.Unfounded
-            : text is not null && AddsVerdict(input, text) ? ModelAnswerOutcome.Judging : ModelAnswerOutcome.Shown;
-        return outcome != ModelAnswerOutcome.Shown ? new VerifiedModelAnswer(outcome, given.Length, dropped, [], null)
-            : text is not null && (text.Length == 0 || text.Length > maxLength) ? null
-            : new VerifiedModelAnswer(outcome, given.Length, dropped, [.. found.Distinct()], text);
+        var outcome = OutcomeOf(input, given.Length, dropped, text);
+        if (outcome != ModelAnswerOutcome.Shown)
+        {
+            return new VerifiedModelAnswer(outcome, given.Length, dropped, [], null);
+        }
+
+        var isTextMalformed = text is not null && (text.Length == 0 || text.Length > maxLength);
+        if (isTextMalformed)
+        {
+            return null;
+        }
+
+        return new VerifiedModelAnswer(outcome, given.Length, dropped, [.. found.Distinct()], text);
+    }
+
+    private static ModelAnswerOutcome OutcomeOf(LanguageModelInput input, int given, int dropped, string? text)
+    {
+        if (given == 0)
+        {
+            return ModelAnswerOutcome.NoQuote;
+        }
+
+        var areTooManyQuotesDropped = dropped * 100 > given * DroppedPercent;
+        if (areTooManyQuotesDropped)
+        {
+            return ModelAnswerOutcome.Unfounded;
+        }
+
+        if (text is not null && AddsVerdict(input, text))
+        {
+            return ModelAnswerOutcome.Judging;
+        }
+
+        return ModelAnswerOutcome.Shown;
     }
 
     private static RawModelAnswer? Read(ReadOnlySpan<byte> reply)

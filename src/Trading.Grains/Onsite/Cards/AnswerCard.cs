@@ -55,7 +55,8 @@ public sealed record AnswerCard(CardReply Reply, string Text) : CardCommand
             return AlertRefusal.CardTextWrong;
         }
 
-        if (card.Answers is [.., var last] && (last.Reply, last.Text) == (Reply, Text))
+        var isRepeated = card.Answers is [.., var last] && (last.Reply, last.Text) == (Reply, Text);
+        if (isRepeated)
         {
             return Nothing;
         }
@@ -186,14 +187,16 @@ public sealed record RespondToCard(AuthorityWord Word, bool IsOrdered = false) :
             return AlertRefusal.CardStopNotOrdered;
         }
 
-        if ((Word.Text is not null || Word.Response == CardResponse.Refused) && !IsText(Word.Text))
+        var mustCheckText = Word.Text is not null || Word.Response == CardResponse.Refused;
+        if (mustCheckText && !IsText(Word.Text))
         {
             return AlertRefusal.CardTextWrong;
         }
 
-        if (card.Responses is [.., var last]
+        var isRepeatedWithoutNewProposal = card.Responses is [.., var last]
             && (last.Response, last.Text) == (Word.Response, Word.Text)
-            && !(last.At < card.Proposal?.At))
+            && !(last.At < card.Proposal?.At);
+        if (isRepeatedWithoutNewProposal)
         {
             return Nothing;
         }

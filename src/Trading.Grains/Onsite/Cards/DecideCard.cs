@@ -16,8 +16,9 @@ public sealed record DecideCard(CardOutcome Outcome, string Reason) : CardComman
 {
     internal override Refusal? Hinders(Card card, CardAct act)
     {
-        if (!card.IsAuthority(act.By)
-            && !(card.IsWitness(act.By) && card.Row is { Kind: not CardKind.Clue, IsHostMessage: false }))
+        var mayClose = card.IsAuthority(act.By)
+            || (card.IsWitness(act.By) && card.Row is { Kind: not CardKind.Clue, IsHostMessage: false });
+        if (!mayClose)
         {
             return AlertRefusal.CardRoleOther;
         }
@@ -95,7 +96,9 @@ public sealed record ReviewCard(CardOutcome Outcome, string Reason) : CardComman
 {
     internal override Refusal? Hinders(Card card, CardAct act)
     {
-        if (!card.IsAuthority(act.By) && !(card.IsWitness(act.By) && card.Decided?.By.Role != Role.Supervisor))
+        var mayReview = card.IsAuthority(act.By)
+            || (card.IsWitness(act.By) && card.Decided?.By.Role != Role.Supervisor);
+        if (!mayReview)
         {
             return AlertRefusal.CardRoleOther;
         }

@@ -86,8 +86,13 @@ public sealed record DismissCard(string Reason) : CardCommand
             return AlertRefusal.CardEnded;
         }
 
-        if (card.Stage != CardStage.Checking
-            || (card.IsChecked && act.At >= AlertTimeLimits.AutoReportAt(card, act.Calendar)))
+        if (card.Stage != CardStage.Checking)
+        {
+            return AlertRefusal.CardGoneOut;
+        }
+
+        var isAutomaticReportDue = card.IsChecked && act.At >= AlertTimeLimits.AutoReportAt(card, act.Calendar);
+        if (isAutomaticReportDue)
         {
             return AlertRefusal.CardGoneOut;
         }

@@ -31,11 +31,15 @@ public sealed record CountersignVolume(LotId Lot, int Number, SignedText Stateme
             return DossierRefusal.CountersignerIsCentre;
         }
 
-        if ((SignedStatementVerifier.Read(act, Statement, Certificate, DossierRecord.Parse).Refusal
-            ?? SignedStatementVerifier.CheckFieldsMatch(("file", Statement.Sm3() == volume.Content.Sm3)))
-                is { } refusal)
+        if (SignedStatementVerifier.Read(act, Statement, Certificate, DossierRecord.Parse).Refusal is { } refusal)
         {
             return refusal;
+        }
+
+        var isOfThisVolume = Statement.Sm3() == volume.Content.Sm3;
+        if (SignedStatementVerifier.CheckFieldsMatch(("file", isOfThisVolume)) is { } mismatch)
+        {
+            return mismatch;
         }
 
         return new VolumeCountersigned(

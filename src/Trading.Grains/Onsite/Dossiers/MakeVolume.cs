@@ -30,7 +30,8 @@ public sealed record MakeVolume(LotId Lot, int Number, DossierStock Stock, Volum
             return new VolumeMade(Lot, Number, Stock, Content, Key) { At = act.ReceivedAt, By = act.Actor };
         }
 
-        if (act.Actor.Role == Role.Platform && !lot.Volumes.IsEmpty)
+        var isAutomaticReview = act.Actor.Role == Role.Platform && !lot.Volumes.IsEmpty;
+        if (isAutomaticReview)
         {
             return new DossierReviewed(Lot, Stock) { At = act.ReceivedAt, By = act.Actor };
         }

@@ -22,17 +22,31 @@ public sealed record KeepComparison(RegistryComparison Comparison, CentreId? Cen
 {
     internal override Decision<FindingEvent> Decide(FindingRegister book, CommandEnvelope<FindingCommand> act)
     {
-        var refusal = !FindingRegisterRules.Staff.Contains(act.Actor.Role) ? FindingRefusal.ComparerOther
-            : CentreRefusal.Check(Centre, act.Actor)
-            ?? (OpenedAt is not { } opened ? FindingRefusal.ComparedBidUnopened
-                : !AlertDetectionRulePack.Current.IsInForceAt(opened) ? FindingRefusal.ComparisonBeforeOrder
-                : !Enum.IsDefined(Comparison.Subject)
-                    || !new[] { Comparison.Registry, Comparison.Stated, Comparison.Published }.All(IsValidLine)
-                    ? FindingRefusal.ComparisonMalformed
-                : null);
-        if (refusal is not null)
+        if (!FindingRegisterRules.Staff.Contains(act.Actor.Role))
         {
-            return refusal;
+            return FindingRefusal.ComparerOther;
+        }
+
+        if (CentreRefusal.Check(Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (OpenedAt is not { } opened)
+        {
+            return FindingRefusal.ComparedBidUnopened;
+        }
+
+        if (!AlertDetectionRulePack.Current.IsInForceAt(opened))
+        {
+            return FindingRefusal.ComparisonBeforeOrder;
+        }
+
+        var isWellFormed = Enum.IsDefined(Comparison.Subject)
+            && new[] { Comparison.Registry, Comparison.Stated, Comparison.Published }.All(IsValidLine);
+        if (!isWellFormed)
+        {
+            return FindingRefusal.ComparisonMalformed;
         }
 
         if (book.Comparisons.Any(kept => kept.Comparison == Comparison))
@@ -45,7 +59,7 @@ public sealed record KeepComparison(RegistryComparison Comparison, CentreId? Cen
             return FindingRefusal.TooManyComparisons;
         }
 
-        return (Decision<FindingEvent>)new ComparisonKept(Comparison) { At = act.ReceivedAt, By = act.Actor };
+        return new ComparisonKept(Comparison) { At = act.ReceivedAt, By = act.Actor };
     }
 
     private static bool IsValidLine(string? text) =>

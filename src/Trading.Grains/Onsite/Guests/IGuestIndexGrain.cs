@@ -84,7 +84,8 @@ public sealed record OfferSeats(ImmutableArray<string> Seats, long FeeFen) : Gue
 
     public const long MostFen = 1_000_000;
 
-    internal override Decision<RemoteBookingIndexEvent> Decide(RemoteBookingIndex index, CommandEnvelope<GuestIndexCommand> act)
+    internal override Decision<RemoteBookingIndexEvent> Decide(
+        RemoteBookingIndex index, CommandEnvelope<GuestIndexCommand> act)
     {
         if (CentreRefusal.Check(null, act.Actor) is { } elsewhere)
         {
@@ -96,7 +97,8 @@ public sealed record OfferSeats(ImmutableArray<string> Seats, long FeeFen) : Gue
             return RemoteBookingRefusal.GuestOfferWrong;
         }
 
-        if (index.FeeFen == FeeFen && index.Seats.SequenceEqual(Seats))
+        var isUnchanged = index.FeeFen == FeeFen && index.Seats.SequenceEqual(Seats);
+        if (isUnchanged)
         {
             return ImmutableArray<RemoteBookingIndexEvent>.Empty;
         }

@@ -47,7 +47,13 @@ public sealed record KeepGuestRecord(SignedText Signed, bool IsOurs, RemoteBooki
 
     private Refusal? CheckNewBooking(RemoteBookingDay day, GuestRecord record, DateTimeOffset now)
     {
-        if (record is not BookingRecord { IsCancelled: false } booking || IsOurs != (Purpose is not null))
+        if (record is not BookingRecord { IsCancelled: false } booking)
+        {
+            return RemoteBookingRefusal.GuestBookingUnknown;
+        }
+
+        // Only this centre's own booking request has a purpose, and it must have one.
+        if (IsOurs != (Purpose is not null))
         {
             return RemoteBookingRefusal.GuestBookingUnknown;
         }
@@ -61,8 +67,9 @@ public sealed record KeepGuestRecord(SignedText Signed, bool IsOurs, RemoteBooki
             return VenueRefusal.BookingTimeWrong;
         }
 
-        if (day.Stays.Count(one =>
-            (one.Id.Host, one.Id.Guest) == (record.Stay.Host, record.Stay.Guest)) >= RemoteBookingDay.MostStays)
+        var bookingsBetweenCentres = day.Stays
+            .Count(one => (one.Id.Host, one.Id.Guest) == (record.Stay.Host, record.Stay.Guest));
+        if (bookingsBetweenCentres >= RemoteBookingDay.MostStays)
         {
             return RemoteBookingRefusal.TooManyGuestRecords;
         }
@@ -80,26 +87,65 @@ public sealed record KeepGuestRecord(SignedText Signed, bool IsOurs, RemoteBooki
                     && (booking.From, booking.Until, booking.Seats) == (existing.From, existing.Until, existing.Seats)
                         ? null
                         : RemoteBookingRefusal.GuestRecordDiffers,
-                BookedRecord booked =>
-                    booked.Booking != existing.Records[0].Sm3
-                    || booked.Answer == RemoteBookingAnswer.Accepted && booked.Seats.Length != existing.Seats
-                        ? RemoteBookingRefusal.GuestRecordDiffers
-                    : existing.Answer is null
-                        ? booked.Answer == RemoteBookingAnswer.Withdrawn ? RemoteBookingRefusal.GuestSeatsNotGiven
-                            : IsOurs && existing.IsCancelled ? RemoteBookingRefusal.GuestBookingCancelled : null
-                    : existing.Answer == RemoteBookingAnswer.Accepted && booked.Answer == RemoteBookingAnswer.Withdrawn
-                        ? null
-                        : RemoteBookingRefusal.GuestAnsweredAlready,
+                BookedRecord booked => CheckAnswer(existing, booked),
                 _ when existing.Codes.IsEmpty => RemoteBookingRefusal.GuestSeatsNotGiven,
-                ArrivalRecord arrival =>
-                    !existing.Codes.Contains(arrival.Seat)
-                    || arrival.Time < BeijingDay.StartOf(existing.Id.Day())
-                    || arrival.Time >= existing.Until
-                        ? RemoteBookingRefusal.GuestRecordDiffers
-                    : existing.Arrivals.Length >= RemoteBookingDay.MostArrivals ? RemoteBookingRefusal.TooManyGuestRecords : null,
+                ArrivalRecord arrival => CheckArrival(existing, arrival),
                 HeldRecord held when held.Version != existing.Held?.Version => null,
                 _ => RemoteBookingRefusal.GuestRecordDiffers,
             };
+
+    private Refusal? CheckAnswer(RemoteBooking existing, BookedRecord booked)
+    {
+        var answersOtherRequest = booked.Booking != existing.Records[0].Sm3;
+        if (answersOtherRequest)
+        {
+            return RemoteBookingRefusal.GuestRecordDiffers;
+        }
+
+        var acceptsOtherSeatCount = booked.Answer == RemoteBookingAnswer.Accepted
+            && booked.Seats.Length != existing.Seats;
+        if (acceptsOtherSeatCount)
+        {
+            return RemoteBookingRefusal.GuestRecordDiffers;
+        }
+
+        if (existing.Answer is not null)
+        {
+            var withdrawsAcceptance = existing.Answer == RemoteBookingAnswer.Accepted
+                && booked.Answer == RemoteBookingAnswer.Withdrawn;
+            return withdrawsAcceptance ? null : RemoteBookingRefusal.GuestAnsweredAlready;
+        }
+
+        if (booked.Answer == RemoteBookingAnswer.Withdrawn)
+        {
+            return RemoteBookingRefusal.GuestSeatsNotGiven;
+        }
+
+        if (IsOurs && existing.IsCancelled)
+        {
+            return RemoteBookingRefusal.GuestBookingCancelled;
+        }
+
+        return null;
+    }
+
+    private static Refusal? CheckArrival(RemoteBooking existing, ArrivalRecord arrival)
+    {
+        var matchesBooking = existing.Codes.Contains(arrival.Seat)
+            && arrival.Time >= BeijingDay.StartOf(existing.Id.Day())
+            && arrival.Time < existing.Until;
+        if (!matchesBooking)
+        {
+            return RemoteBookingRefusal.GuestRecordDiffers;
+        }
+
+        if (existing.Arrivals.Length >= RemoteBookingDay.MostArrivals)
+        {
+            return RemoteBookingRefusal.TooManyGuestRecords;
+        }
+
+        return null;
+    }
 }
 
 [Title("异地评标的往来记录", "Record exchanged with another centre")]

@@ -24,7 +24,8 @@ public sealed record KeepPaper(PaperEntry Paper, string? Project, string Extensi
 {
     internal override Decision<DocumentFilingEvent> Decide(PaperFolder folder, CommandEnvelope<KeptPaperCommand> act)
     {
-        var (centre, project) = (Lots is null && folder.Project is not null ? folder.Centre : Centre, Project ?? folder.Project);
+        var centre = Lots is null && folder.Project is not null ? folder.Centre : Centre;
+        var project = Project ?? folder.Project;
         if (!DocumentFilingRules.MayAccess(act.Actor.Role, Paper.Kind))
         {
             return DocumentFilingRefusal.KeptPaperRoleOther;

@@ -21,10 +21,11 @@ public sealed record StrikePaper(int Number, string Reason) : KeptPaperCommand
             return DocumentFilingRefusal.KeptPaperTextWrong.With("field", "reason");
         }
 
-        if (!folder.Papers.Any(one =>
+        var isFiledAndAccessible = folder.Papers.Any(one =>
             one.Number == Number
             && one.Withdrawn is null
-            && DocumentFilingRules.MayAccess(act.Actor.Role, one.Paper.Kind)))
+            && DocumentFilingRules.MayAccess(act.Actor.Role, one.Paper.Kind));
+        if (!isFiledAndAccessible)
         {
             return DocumentFilingRefusal.KeptPaperUnknown.With("number", Number);
         }

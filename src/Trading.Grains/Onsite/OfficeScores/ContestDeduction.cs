@@ -10,7 +10,8 @@ namespace Trading.Grains.OfficeScores;
 [By(Role.Reception, Role.Organisation, Role.Attestation)]
 public sealed record ContestDeduction(string Key, string Reason) : OfficeScoreCommand
 {
-    internal override Decision<OfficeScoreEvent> Decide(OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act)
+    internal override Decision<OfficeScoreEvent> Decide(
+        OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act)
     {
         if (register.Find(Key) is not { Applies: true, Contested: null } found
             || found.Deduction.Office != act.Actor.Role)

@@ -13,7 +13,8 @@ namespace Trading.Grains.OfficeScores;
 [By(Role.Supervisor)]
 public sealed record ReviewDeduction(string Key, bool IsAccepted, string Reason) : OfficeScoreCommand
 {
-    internal override Decision<OfficeScoreEvent> Decide(OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act)
+    internal override Decision<OfficeScoreEvent> Decide(
+        OfficeScoreRegister register, CommandEnvelope<OfficeScoreCommand> act)
     {
         if (register.Find(Key) is not { AwaitsAnswer: true } found)
         {

@@ -47,20 +47,23 @@ internal static class OriginDisclosureRules
     public static OriginRow? OfTender(Tender tender, StoredCommandOrigin command)
     {
         var events = command.Events.Select(EventCodec<TenderEvent>.Instance.Decode).ToList();
-        var lot = command.Events.Select(OpeningDisclosure.LotOf).OfType<string>().Select(LotId? (one) => new LotId(one)).FirstOrDefault();
+        var lot = command.Events.Select(OpeningDisclosure.LotOf).OfType<string>()
+            .Select(LotId? (one) => new LotId(one))
+            .FirstOrDefault();
         if (CreateRow(command, lot) is not { } row)
         {
             return null;
         }
 
-        if ((row.Role == Role.Bidder || command.Events.Any(one => one.Visibility != Visibility.Public))
-            && !AreBiddersKnown(tender, lot))
+        var mayRevealBidder = row.Role == Role.Bidder || command.Events.Any(one => one.Visibility != Visibility.Public);
+        if (mayRevealBidder && !AreBiddersKnown(tender, lot))
         {
             return null;
         }
 
-        if (row.Role == Role.Expert
-            || (row.Role == Role.Tenderee && events[0] is CommitteeEvent or CreditLookedUp { Member: not null }))
+        var mayRevealMember = row.Role == Role.Expert
+            || (row.Role == Role.Tenderee && events[0] is CommitteeEvent or CreditLookedUp { Member: not null });
+        if (mayRevealMember)
         {
             return HideMemberUntilLotEnds(tender, row);
         }

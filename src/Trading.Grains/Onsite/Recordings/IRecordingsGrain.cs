@@ -53,7 +53,8 @@ public abstract record RecordingKeeperCommand : RecordingCommand
     /// <summary>The centre's current key-share holders; set by the server.</summary>
     public required RecordingKeyShareHolders Keepers { get; init; }
 
-    internal sealed override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act)
+    internal sealed override Decision<RecordingEvent> Decide(
+        TenderRecordings state, CommandEnvelope<RecordingCommand> act)
     {
         if (state.Takes.IsEmpty)
         {

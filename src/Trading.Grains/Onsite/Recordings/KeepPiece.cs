@@ -20,7 +20,8 @@ public sealed record KeepPiece(CentreId? Centre, RecordingSource Source, int Boo
     internal override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act)
     {
         var piece = Kept.Piece;
-        var pieces = state.Tracks.FirstOrDefault(track => track.Source == Source && track.Booking == Booking)?.Pieces ?? [];
+        var pieces = state.Tracks
+            .FirstOrDefault(track => track.Source == Source && track.Booking == Booking)?.Pieces ?? [];
         var isNewTake = !state.Takes.ContainsKey(piece.Take);
         var recorded = new PieceKept(Source, Booking, Kept) { At = act.ReceivedAt, By = act.Actor };
         if (!state.Takes.IsEmpty && Centre != state.Centre)

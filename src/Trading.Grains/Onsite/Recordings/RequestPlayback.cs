@@ -13,7 +13,8 @@ namespace Trading.Grains.Recordings;
 [By(Role.Attestation, Role.Supervisor, Role.Reception)]
 public sealed record RequestPlayback(string Reason) : RecordingKeeperCommand
 {
-    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
+    private protected override Decision<RecordingEvent> Decide(
+        TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
     {
         var (person, now) = (Keepers.People[keeper - 1], act.ReceivedAt);
         if (string.IsNullOrWhiteSpace(Reason)
@@ -23,7 +24,9 @@ public sealed record RequestPlayback(string Reason) : RecordingKeeperCommand
             return RecordingRefusal.PlaybackUnexplained;
         }
 
-        if (state.Playbacks.Any(one => one.Keeper == keeper && one.AllowedBy is null && one.IsActive(Keepers, now)))
+        var hasPendingRequest = state.Playbacks
+            .Any(one => one.Keeper == keeper && one.AllowedBy is null && one.IsActive(Keepers, now));
+        if (hasPendingRequest)
         {
             return Nothing;
         }
@@ -60,7 +63,8 @@ public sealed record PlaybackRequested(int Number, int Keeper, string Name, Dige
 [By(Role.Attestation, Role.Supervisor, Role.Reception)]
 public sealed record AllowPlayback(int Number, string Shares) : RecordingKeeperCommand
 {
-    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
+    private protected override Decision<RecordingEvent> Decide(
+        TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
     {
         if (state.Playbacks.FirstOrDefault(one => one.Number == Number) is not { } playback)
         {
@@ -108,7 +112,8 @@ public sealed record PlaybackAllowed(int Number, string Name, string Shares) : R
 [By(Role.Attestation, Role.Supervisor, Role.Reception)]
 public sealed record PlayPiece(int Number, Digest Piece) : RecordingKeeperCommand
 {
-    private protected override Decision<RecordingEvent> Decide(TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
+    private protected override Decision<RecordingEvent> Decide(
+        TenderRecordings state, CommandEnvelope<RecordingCommand> act, int keeper)
     {
         if (state.Playbacks.FirstOrDefault(one => one.Number == Number) is not { } playback
             || playback.Keeper != keeper)

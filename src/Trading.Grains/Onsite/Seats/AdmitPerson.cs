@@ -35,29 +35,62 @@ public sealed record AdmitPerson(Arrival Arrival, SeatBooking? Booking, PartyId?
     internal override Decision<DoorEvent> Decide(DoorDay door, CommandEnvelope<DoorCommand> act)
     {
         var now = act.ReceivedAt;
-        if (BeijingDay.Of(now) != door.Day || Booking?.Stands(now) != true)
+        if (BeijingDay.Of(now) != door.Day)
         {
-            return BeijingDay.Of(now) != door.Day ? EntryControlRefusal.DoorDayOther : EntryControlRefusal.SeatsNotBooked;
+            return EntryControlRefusal.DoorDayOther;
+        }
+
+        if (Booking is null || !Booking.Stands(now))
+        {
+            return EntryControlRefusal.SeatsNotBooked;
         }
 
         Workstation[] free = [.. Booking.Seats.Where(one => door.At(Booking, one.Code, now) is null)];
-        var seat = free.FirstOrDefault(one => one.Code == (Arrival.Seat ?? LoggedInAt)) ?? (Arrival.Seat is null ? free.FirstOrDefault() : null);
-        var refusal = Booking.Tender is not null && Party is null ? EntryControlRefusal.NotOnDoorList
-            : door.CheckIns.Any(one =>
-                one.Booking == Booking.Number && one.LeftAt is null && one.Certificate == Arrival.Certificate)
-                ? EntryControlRefusal.AdmittedAlready
-            : seat is null ? EntryControlRefusal.SeatNotFree
-            : Arrival.Locker is null ? null
-            : Arrival.KeepsDevice == true ? EntryControlRefusal.LockerWrong
-            : CheckLocker(door with { CheckIns = door.CheckIns.RemoveAll(one => one.Certificate == Arrival.Certificate) }, Arrival.Locker);
-        return refusal is not null ? refusal
-            : door.CheckIns.Length >= DoorDay.MostEntries ? EntryControlRefusal.TooManyAtDoor
-            : new PersonAdmitted(
-                Booking.Number, Booking.Until, Booking.Tender, Booking.Lot, seat!, Party, Arrival.Certificate,
-                Arrival.Kind, Arrival.Locker, Arrival.KeepsDevice == true, LoggedInAt == seat!.Code)
+        var seat = free.FirstOrDefault(one => one.Code == (Arrival.Seat ?? LoggedInAt))
+            ?? (Arrival.Seat is null ? free.FirstOrDefault() : null);
+        if (Booking.Tender is not null && Party is null)
+        {
+            return EntryControlRefusal.NotOnDoorList;
+        }
+
+        var isCheckedIn = door.CheckIns.Any(one =>
+            one.Booking == Booking.Number && one.LeftAt is null && one.Certificate == Arrival.Certificate);
+        if (isCheckedIn)
+        {
+            return EntryControlRefusal.AdmittedAlready;
+        }
+
+        if (seat is null)
+        {
+            return EntryControlRefusal.SeatNotFree;
+        }
+
+        if (Arrival.Locker is not null)
+        {
+            if (Arrival.KeepsDevice == true)
             {
-                At = now, By = act.Actor,
-            };
+                return EntryControlRefusal.LockerWrong;
+            }
+
+            var checkInsOfOthers = door.CheckIns.RemoveAll(one => one.Certificate == Arrival.Certificate);
+            if (CheckLocker(door with { CheckIns = checkInsOfOthers }, Arrival.Locker) is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        if (door.CheckIns.Length >= DoorDay.MostEntries)
+        {
+            return EntryControlRefusal.TooManyAtDoor;
+        }
+
+        return new PersonAdmitted(
+            Booking.Number, Booking.Until, Booking.Tender, Booking.Lot, seat, Party, Arrival.Certificate,
+            Arrival.Kind, Arrival.Locker, Arrival.KeepsDevice == true, LoggedInAt == seat.Code)
+        {
+            At = now,
+            By = act.Actor,
+        };
     }
 }
 
@@ -93,7 +126,8 @@ public sealed record LockDevice(int Number, string Locker) : DoorCommand
             return EntryControlRefusal.AdmissionUnknown;
         }
 
-        if (found is not { KeepsDevice: true, HandedInAt: null, LeftAt: null })
+        var stillHoldsDevice = found is { KeepsDevice: true, HandedInAt: null, LeftAt: null };
+        if (!stillHoldsDevice)
         {
             return Nothing;
         }

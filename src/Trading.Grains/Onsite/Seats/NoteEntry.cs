@@ -40,7 +40,8 @@ public sealed record NoteEntry(AreaEntry Entry, SeatBooking? Booking, PartyId? A
             return EntryControlRefusal.DoorNoteWrong;
         }
 
-        if (door.Entries.Any(one => one.Entry == Entry && act.ReceivedAt < one.At.AddMinutes(1)))
+        var isRepeated = door.Entries.Any(one => one.Entry == Entry && act.ReceivedAt < one.At.AddMinutes(1));
+        if (isRepeated)
         {
             return Nothing;
         }
@@ -50,11 +51,8 @@ public sealed record NoteEntry(AreaEntry Entry, SeatBooking? Booking, PartyId? A
             return EntryControlRefusal.TooManyAtDoor;
         }
 
-        return new EntryNoted(
-            Entry,
-            Booking.Tender,
-            Booking.Lot,
-            Agency is not null && Entry.Party == Agency) { At = act.ReceivedAt, By = act.Actor };
+        var isOfAgency = Agency is not null && Entry.Party == Agency;
+        return new EntryNoted(Entry, Booking.Tender, Booking.Lot, isOfAgency) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

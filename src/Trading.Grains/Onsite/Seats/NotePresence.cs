@@ -29,7 +29,8 @@ public sealed record NotePresence(int Number, SeatSign Sign, DateTimeOffset Sinc
             return null;
         }
 
-        if (found.Losses is [.., { BackAt: null }])
+        var isRecordedAsAbsent = found.Losses is [.., { BackAt: null }];
+        if (isRecordedAsAbsent)
         {
             return Sign == SeatSign.Present ? Since : null;
         }
@@ -49,7 +50,8 @@ public sealed record NotePresence(int Number, SeatSign Sign, DateTimeOffset Sinc
             return EntryControlRefusal.AdmissionUnknown;
         }
 
-        if (!(DueFor(checkIn) <= act.ReceivedAt))
+        var isDue = DueFor(checkIn) <= act.ReceivedAt;
+        if (!isDue)
         {
             return Nothing;
         }
@@ -97,12 +99,15 @@ public sealed record InspectSeat(int Number, SeatFinding Finding, string? Note =
             return EntryControlRefusal.AdmissionUnknown;
         }
 
-        if (Note is null ? Finding == SeatFinding.Left : !IsLine(Note, DoorDay.NoteCharacters))
+        var isNoteMissing = Note is null && Finding == SeatFinding.Left;
+        var isNoteMalformed = Note is not null && !IsLine(Note, DoorDay.NoteCharacters);
+        if (isNoteMissing || isNoteMalformed)
         {
             return EntryControlRefusal.DoorNoteWrong;
         }
 
-        if (checkIn.Losses.All(loss => loss.Look is not null))
+        var areAllAbsencesChecked = checkIn.Losses.All(loss => loss.Look is not null);
+        if (areAllAbsencesChecked)
         {
             return Nothing;
         }

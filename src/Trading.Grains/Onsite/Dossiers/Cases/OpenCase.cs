@@ -28,22 +28,74 @@ public sealed record OpenCase(CaseTerms Terms, string Name, CentreId? Centre, An
 
     internal override Decision<CaseEvent> Decide(AuthorityCase state, CommandEnvelope<CaseCommand> act)
     {
+        var refusal = CheckRequest(state, act);
+        var terms = Terms with
+        {
+            Folders = Terms.Folders is { IsDefaultOrEmpty: false } some ? [.. some.Distinct().Order()] : null,
+        };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        return new CaseOpened(terms, Name, Centre, Scan!.Kind) { At = act.ReceivedAt, By = act.Actor };
+    }
+
+    private Refusal? CheckRequest(AuthorityCase state, CommandEnvelope<CaseCommand> act)
+    {
         var today = BeijingDay.Of(act.ReceivedAt);
-        var refusal = act.Actor.Role != Role.Attestation ? DossierRefusal.DossierRoleOther
-            : CentreRefusal.Check(Centre, act.Actor)
-            ?? (state.Opened is not null ? DossierRefusal.CaseNumberTaken
-                : !DossierSchedule.Clock.IsInForceOn(today) ? DossierRefusal.CaseBeforeLaw
-                : !IsLine(Terms.Paper)
-                    || Scan is not { Size: > 0 and <= AnswerFile.MaximumBytes }
-                    || !ScanKinds.Contains(Scan.Kind)
-                    ? DossierRefusal.CaseWithoutPaper
-                : !IsLine(Terms.Authority) || !IsLine(Terms.Purpose, AuthorityCase.PurposeCharacters) ? DossierRefusal.CaseUnexplained
-                : !IsLine(Terms.Officer) || !IsLine(Terms.SecondOfficer) || Terms.Officer == Terms.SecondOfficer ? DossierRefusal.CaseOfficersWrong
-                : Terms.Until < today || Terms.Until > today.AddDays(AuthorityCase.LongestDays) ? DossierRefusal.CaseEndWrong
-                : Terms.Reader is not null && Reader is not (PartyKind.Supervisor or PartyKind.Auditor) ? DossierRefusal.CaseReaderWrong
-                : null);
-        var terms = Terms with { Folders = Terms.Folders is { IsDefaultOrEmpty: false } some ? [.. some.Distinct().Order()] : null };
-        return refusal is not null ? refusal : new CaseOpened(terms, Name, Centre, Scan!.Kind) { At = act.ReceivedAt, By = act.Actor };
+        if (act.Actor.Role != Role.Attestation)
+        {
+            return DossierRefusal.DossierRoleOther;
+        }
+
+        if (CentreRefusal.Check(Centre, act.Actor) is { } wrongCentre)
+        {
+            return wrongCentre;
+        }
+
+        if (state.Opened is not null)
+        {
+            return DossierRefusal.CaseNumberTaken;
+        }
+
+        if (!DossierSchedule.Clock.IsInForceOn(today))
+        {
+            return DossierRefusal.CaseBeforeLaw;
+        }
+
+        var hasScannedDocument = IsLine(Terms.Paper)
+            && Scan is { Size: > 0 and <= AnswerFile.MaximumBytes }
+            && ScanKinds.Contains(Scan.Kind);
+        if (!hasScannedDocument)
+        {
+            return DossierRefusal.CaseWithoutPaper;
+        }
+
+        if (!IsLine(Terms.Authority) || !IsLine(Terms.Purpose, AuthorityCase.PurposeCharacters))
+        {
+            return DossierRefusal.CaseUnexplained;
+        }
+
+        var namesTwoOfficers = IsLine(Terms.Officer)
+            && IsLine(Terms.SecondOfficer)
+            && Terms.Officer != Terms.SecondOfficer;
+        if (!namesTwoOfficers)
+        {
+            return DossierRefusal.CaseOfficersWrong;
+        }
+
+        if (Terms.Until < today || Terms.Until > today.AddDays(AuthorityCase.LongestDays))
+        {
+            return DossierRefusal.CaseEndWrong;
+        }
+
+        if (Terms.Reader is not null && Reader is not (PartyKind.Supervisor or PartyKind.Auditor))
+        {
+            return DossierRefusal.CaseReaderWrong;
+        }
+
+        return null;
     }
 
     /// <summary>
