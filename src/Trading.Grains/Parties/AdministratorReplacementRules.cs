@@ -56,7 +56,8 @@ internal static class AdministratorReplacementRules
     /// <summary>Removes an administrator replacement request from the party once it has been decided.</summary>
     public static Party RemoveRequest(Party party, int number) => party with { Replacements = [.. party.Replacements.Where(one => one.Number != number)] };
 
-    private static Refusal? CheckSuccessor(PartyView party, CommandEnvelope<PartyCommand> act, Role office, Digest successor)
+    private static Refusal? CheckSuccessor(
+        PartyView party, CommandEnvelope<PartyCommand> act, Role office, Digest successor)
     {
         if (party.Live(successor) is not { } next)
         {

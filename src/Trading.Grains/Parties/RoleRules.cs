@@ -61,9 +61,15 @@ public static class RoleRules
         }
 
         var isOffice = AdministratorRoles.Contains(role);
+        if (!IsGrantableTo(role, party.Kind))
+        {
+            return RoleDoesNotFit.With("role", role).With("kind", party.Kind);
+        }
+
         // Grant an administrator role only to a certificate registered under the granting centre itself. If it were
         // registered under another organisation, the person would keep the role after being removed from the centre.
-        if (!IsGrantableTo(role, party.Kind) || (isOffice && actor.Role != Role.Platform && actor.Party != party.Id))
+        var grantsOfficeOutsideCentre = isOffice && actor.Role != Role.Platform && actor.Party != party.Id;
+        if (grantsOfficeOutsideCentre)
         {
             return RoleDoesNotFit.With("role", role).With("kind", party.Kind);
         }
@@ -79,7 +85,8 @@ public static class RoleRules
             return separated;
         }
 
-        if (holder.Roles.Length > 0 && holder.Roles.Append(role).Contains(Role.Printer))
+        var combinesPrinterWithOtherRole = holder.Roles.Length > 0 && holder.Roles.Append(role).Contains(Role.Printer);
+        if (combinesPrinterWithOtherRole)
         {
             return PrinterOnlyPrints.With("held", string.Join(", ", holder.Roles));
         }
@@ -155,12 +162,12 @@ public static class RoleRules
             return CoverInForce;
         }
 
-        if (holder.IsPerson)
+        if (!holder.IsPerson)
         {
-            return null;
+            return NotAPerson;
         }
 
-        return NotAPerson;
+        return null;
     }
 
     /// <summary>Returns the administrator role that would be vacant without this certificate, or null.</summary>

@@ -43,8 +43,14 @@ public sealed record AssignCover(Digest Certificate, Digest Absent) : PartyComma
             return PartyRefusal.CoverInForce;
         }
 
-        if (deputy.Roles is not [Role.SystemAdministrator] || !deputy.IsGoodAt(at) || !absent.IsGoodAt(at)
-            || AbsenceCoverRules.RolesFrom(party, absent).IsEmpty)
+        var isDeputyEligible = deputy.Roles is [Role.SystemAdministrator] && deputy.IsGoodAt(at);
+        if (!isDeputyEligible)
+        {
+            return PartyRefusal.CoverUnfit;
+        }
+
+        var canBeCovered = absent.IsGoodAt(at) && !AbsenceCoverRules.RolesFrom(party, absent).IsEmpty;
+        if (!canBeCovered)
         {
             return PartyRefusal.CoverUnfit;
         }

@@ -65,13 +65,16 @@ public sealed record EnterPaper(PaperKind Kind, Digest File, PaperWords Words, D
             return "certificate";
         }
 
-        if (Kind == PaperKind.Person != Words.Person is not null
-            || (Words.Person is { } person && !CredentialRules.IsLine(person)))
+        var needsPerson = Kind == PaperKind.Person;
+        var hasPerson = Words.Person is not null;
+        if (needsPerson != hasPerson || (Words.Person is { } person && !CredentialRules.IsLine(person)))
         {
             return "person";
         }
 
-        if (Kind == PaperKind.BasicAccount != Words.Account is not null || Words.Account is { IsWhole: false })
+        var needsAccount = Kind == PaperKind.BasicAccount;
+        var hasAccount = Words.Account is not null;
+        if (needsAccount != hasAccount || Words.Account is { IsWhole: false })
         {
             return "account";
         }

@@ -40,14 +40,31 @@ public sealed record BindCertificate(string Certificate, string Basis, Trust Tru
 
         var basis = Basis.Trim();
         var certificate = TrustedIssuers.Read(Certificate);
-        if (basis.Length is 0 or > PartyRules.ReasonLimit || !RecordForm.IsParagraph(basis)
-            || party is { IsRegistered: true, Kind: PartyKind.Centre }
-            || certificate?.CreditCode is not null || certificate?.Usage.HasFlag(CertificateUsage.Issue) == true)
+        var isBasisMalformed = basis.Length is 0 or > PartyRules.ReasonLimit || !RecordForm.IsParagraph(basis);
+        if (isBasisMalformed)
         {
             return PartyRefusal.BindingInvalid;
         }
 
-        var (taken, refusal) = TrustedIssuers.Of(Trust).Validate(Certificate, CertificateUsage.None, code: null, act.ReceivedAt);
+        if (party is { IsRegistered: true, Kind: PartyKind.Centre })
+        {
+            return PartyRefusal.BindingInvalid;
+        }
+
+        var hasCreditCode = certificate?.CreditCode is not null;
+        if (hasCreditCode)
+        {
+            return PartyRefusal.BindingInvalid;
+        }
+
+        var isCaCertificate = certificate?.Usage.HasFlag(CertificateUsage.Issue) == true;
+        if (isCaCertificate)
+        {
+            return PartyRefusal.BindingInvalid;
+        }
+
+        var (taken, refusal) = TrustedIssuers.Of(Trust)
+            .Validate(Certificate, CertificateUsage.None, code: null, act.ReceivedAt);
         if (taken is null)
         {
             return refusal!;

@@ -28,7 +28,10 @@ public sealed record AskSuccession(SignedText Statement, string Certificate, Tru
         }
 
         var parsed = Succession.Read(Statement);
-        if (parsed is null || parsed.Party != party.Id.Value || parsed.Successor != taken.Id || Statement.Check(taken.PublicKey) is not null)
+        if (parsed is null
+            || parsed.Party != party.Id.Value
+            || parsed.Successor != taken.Id
+            || Statement.Check(taken.PublicKey) is not null)
         {
             return PartyRefusal.SuccessionMalformed.With("cause", "succeed/1");
         }

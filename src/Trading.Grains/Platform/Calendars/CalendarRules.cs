@@ -41,19 +41,44 @@ public sealed class CalendarRules : IDecider<CentreCalendars, CalendarCommand, C
     public static bool IsMissing(int year, WorkingCalendar calendar, DateTimeOffset now) =>
         BeijingDay.Of(now) >= new DateOnly(year - 1, 11, 1) && !calendar.HasNotice(year);
 
-    private static Decision<CalendarEvent> Enter(CentreCalendars state, CommandEnvelope<CalendarCommand> act, HolidayNotice notice)
+    private static Decision<CalendarEvent> Enter(
+        CentreCalendars state, CommandEnvelope<CalendarCommand> act, HolidayNotice notice)
     {
         var today = BeijingDay.Of(act.ReceivedAt);
-        var refusal = !IsWellFormed(notice) ? HolidayNoticeMalformed
-            : notice.Date > today ? HolidayNoticeAhead.With("today", today.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture))
-            : notice.Year != today.Year && notice.Year != today.Year + 1 ? HolidayYearOther.With("year", notice.Year)
-            : state.Entered.Values.Any(one =>
-                !state.Returned.Contains(one.Number) && one.Notice.Number == notice.Number)
-                ? HolidayNoticeTwice.With("notice", notice.Number)
-            : Check(state.YearOf(notice.Year), Merge(state, notice))
-                ?? (state.Waiting.Count >= HolidayNotice.WaitingLimit ? TooManyHolidayNotices : null);
-        return refusal is not null ? refusal
-            : new HolidaysEntered(state.Entered.Keys.LastOrDefault() + 1, notice) { At = act.ReceivedAt, By = act.Actor };
+        if (!IsWellFormed(notice))
+        {
+            return HolidayNoticeMalformed;
+        }
+
+        if (notice.Date > today)
+        {
+            return HolidayNoticeAhead.With("today", today.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+        }
+
+        if (notice.Year != today.Year && notice.Year != today.Year + 1)
+        {
+            return HolidayYearOther.With("year", notice.Year);
+        }
+
+        var isEnteredAlready = state.Entered.Values
+            .Any(one => !state.Returned.Contains(one.Number) && one.Notice.Number == notice.Number);
+        if (isEnteredAlready)
+        {
+            return HolidayNoticeTwice.With("notice", notice.Number);
+        }
+
+        if (Check(state.YearOf(notice.Year), Merge(state, notice)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (state.Waiting.Count >= HolidayNotice.WaitingLimit)
+        {
+            return TooManyHolidayNotices;
+        }
+
+        var number = state.Entered.Keys.LastOrDefault() + 1;
+        return new HolidaysEntered(number, notice) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>

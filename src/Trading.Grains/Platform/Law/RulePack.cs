@@ -232,20 +232,51 @@ public sealed record RulePack(
 
     private void Validate()
     {
-        var ids = Clocks.Select(clock => clock.Id).Concat(Limits.Select(limit => limit.Id)).ToImmutableArray();
-        var error =
-            Revision < 1 ? "its revision is not positive"
-            : EffectiveTo <= EffectiveFrom ? "it ends before it begins"
-            : ids.Length != ids.Distinct().Count() ? "an id is there twice"
-            : RuleIds.RequiredOf(Kind, Method).FirstOrDefault(id => !ids.Contains(id)) is { } missing ? $"{missing} is missing"
-            : Clocks.FirstOrDefault(IsInvalid) is { } clock ? $"the clock {clock.Id} is impossible"
-            : Limits.FirstOrDefault(IsInvalid) is { } limit ? $"the limit {limit.Id} is impossible"
-            : Waivers?.FirstOrDefault(waiver => !waiver.Rules.Any(ids.Contains)) is { } waiver ? $"the waiver {waiver.Id} sets no rule aside"
-            : null;
-        if (error is not null)
+        if (FindValidationError() is { } error)
         {
             throw new FormatException($"The rule pack {Name} cannot be used: {error}.");
         }
+    }
+
+    private string? FindValidationError()
+    {
+        var ids = Clocks.Select(one => one.Id).Concat(Limits.Select(one => one.Id)).ToImmutableArray();
+        if (Revision < 1)
+        {
+            return "its revision is not positive";
+        }
+
+        if (EffectiveTo <= EffectiveFrom)
+        {
+            return "it ends before it begins";
+        }
+
+        if (ids.Length != ids.Distinct().Count())
+        {
+            return "an id is there twice";
+        }
+
+        if (RuleIds.RequiredOf(Kind, Method).FirstOrDefault(id => !ids.Contains(id)) is { } missing)
+        {
+            return $"{missing} is missing";
+        }
+
+        if (Clocks.FirstOrDefault(IsInvalid) is { } clock)
+        {
+            return $"the clock {clock.Id} is impossible";
+        }
+
+        if (Limits.FirstOrDefault(IsInvalid) is { } limit)
+        {
+            return $"the limit {limit.Id} is impossible";
+        }
+
+        if (Waivers?.FirstOrDefault(one => !one.Rules.Any(ids.Contains)) is { } waiver)
+        {
+            return $"the waiver {waiver.Id} sets no rule aside";
+        }
+
+        return null;
     }
 
     private static bool IsInvalid(Clock clock) =>

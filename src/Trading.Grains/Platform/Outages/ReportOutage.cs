@@ -19,15 +19,31 @@ public sealed record ReportOutage(DateTimeOffset Since, DateTimeOffset Until, st
 
     internal override Decision<OutageEvent> Decide(OutageRegister register, CommandEnvelope<OutageCommand> act)
     {
-        var (now, outage) = (act.ReceivedAt, new ServiceOutage(OutageCause.Reported, Since.ToUniversalTime(), Until.ToUniversalTime(), Reason));
-        var field = Since > now || Since < now.AddHours(-72) ? "since"
-            : Until <= Since || Until > now.AddHours(24) ? "until"
-            : string.IsNullOrWhiteSpace(Reason) || Reason.Length > ReasonLimit || Reason.Any(char.IsControl) ? "reason"
-            : null;
-        return field is not null ? OutageRefusal.OutageMalformed.With("field", field)
-            : register.Recent.Any(one => one.Outage.Cause == OutageCause.Reported && one.Outage.Since < Until && Since < one.Outage.Until)
-                ? OutageRefusal.OutageRecordedAlready
-            : new OutageReported(register.Reports + 1, outage) { At = act.ReceivedAt, By = act.Actor };
+        var now = act.ReceivedAt;
+        var outage = new ServiceOutage(OutageCause.Reported, Since.ToUniversalTime(), Until.ToUniversalTime(), Reason);
+        if (Since > now || Since < now.AddHours(-72))
+        {
+            return OutageRefusal.OutageMalformed.With("field", "since");
+        }
+
+        if (Until <= Since || Until > now.AddHours(24))
+        {
+            return OutageRefusal.OutageMalformed.With("field", "until");
+        }
+
+        if (string.IsNullOrWhiteSpace(Reason) || Reason.Length > ReasonLimit || Reason.Any(char.IsControl))
+        {
+            return OutageRefusal.OutageMalformed.With("field", "reason");
+        }
+
+        var overlapsReportedOutage = register.Recent.Any(one =>
+            one.Outage.Cause == OutageCause.Reported && one.Outage.Since < Until && Since < one.Outage.Until);
+        if (overlapsReportedOutage)
+        {
+            return OutageRefusal.OutageRecordedAlready;
+        }
+
+        return new OutageReported(register.Reports + 1, outage) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

@@ -91,25 +91,43 @@ internal static class DrawRoundRules
     public static Decision<RoundEvent> SubmitEnvelope(DrawRoundCommandContext context, SignedText statement)
     {
         var (rounds, number) = (context.Rounds, context.Number);
-        var stateRefusal = CheckParty(context)
-            ?? (rounds.Envelopes.ContainsKey(number) ? DrawRoundRefusal.DrawRoundOver
-                : rounds.Record is null ? DrawRoundRefusal.DrawRoundNotBegun
-                : null);
-        if (stateRefusal is not null)
+        if (CheckParty(context) is { } wrongParty)
         {
-            return stateRefusal;
+            return wrongParty;
+        }
+
+        if (rounds.Envelopes.ContainsKey(number))
+        {
+            return DrawRoundRefusal.DrawRoundOver;
+        }
+
+        if (rounds.Record is null)
+        {
+            return DrawRoundRefusal.DrawRoundNotBegun;
         }
 
         var commit = rounds.Commits[number];
+
         // If the party changed its signing key after committing, the signature is not verified. The encrypted shares
         // must still match the digest in the commitment, which the old key signed.
-        var refusal = (context.Actor.Certificate == commit.By.Certificate
-                ? SignedStatementVerifier.CheckSignature(statement, SignedStatementVerifier.ReadCertificate(commit.Certificate)!)
-                : statement.Signatures is [var only] && only.Certificate == context.Actor.Certificate ? null : SignatureRefusal.SignatureMissing)
-            ?? SignedStatementVerifier.CheckFieldsMatch(("envelope-sm3", statement.Sm3() == DrawCommitRecord.Parse(commit.Statement.Text).EnvelopeSm3));
-        if (refusal is not null)
+        var hasSameKey = context.Actor.Certificate == commit.By.Certificate;
+        if (hasSameKey)
         {
-            return refusal;
+            var certificate = SignedStatementVerifier.ReadCertificate(commit.Certificate)!;
+            if (SignedStatementVerifier.CheckSignature(statement, certificate) is { } wrongSignature)
+            {
+                return wrongSignature;
+            }
+        }
+        else if (statement.Signatures is not [var only] || only.Certificate != context.Actor.Certificate)
+        {
+            return SignatureRefusal.SignatureMissing;
+        }
+
+        var matchesCommitment = statement.Sm3() == DrawCommitRecord.Parse(commit.Statement.Text).EnvelopeSm3;
+        if (SignedStatementVerifier.CheckFieldsMatch(("envelope-sm3", matchesCommitment)) is { } mismatch)
+        {
+            return mismatch;
         }
 
         if (DrawEnvelopeVerifier.IsWellFormed(rounds, context.Draw, number, statement.Text))
@@ -132,12 +150,27 @@ internal static class DrawRoundRules
     public static Decision<RoundEvent> Reveal(DrawRoundCommandContext context, Digest reveal)
     {
         var (rounds, number) = (context.Rounds, context.Number);
-        var refusal = CheckParty(context)
-            ?? (rounds.Reveals.ContainsKey(number) ? DrawRoundRefusal.DrawRoundOver
-                : !rounds.IsRevealing ? DrawRoundRefusal.DrawRoundNotBegun
-                : DrawCommitment.Of(reveal, context.Draw) != rounds.CommitmentOf(number) ? DrawRoundRefusal.DrawRevealWrong
-                : null);
-        return refusal is not null ? refusal : DecideReveal(context, number, reveal, isRecovered: false, []);
+        if (CheckParty(context) is { } wrongParty)
+        {
+            return wrongParty;
+        }
+
+        if (rounds.Reveals.ContainsKey(number))
+        {
+            return DrawRoundRefusal.DrawRoundOver;
+        }
+
+        if (!rounds.IsRevealing)
+        {
+            return DrawRoundRefusal.DrawRoundNotBegun;
+        }
+
+        if (DrawCommitment.Of(reveal, context.Draw) != rounds.CommitmentOf(number))
+        {
+            return DrawRoundRefusal.DrawRevealWrong;
+        }
+
+        return DecideReveal(context, number, reveal, isRecovered: false, []);
     }
 
     /// <summary>
