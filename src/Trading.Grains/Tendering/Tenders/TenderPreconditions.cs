@@ -114,21 +114,22 @@ internal static class TenderPreconditions
 
         // If the lot was terminated (终止) before the deadline, the refusal may say so, because that fact is public and
         // reveals nothing about bids.
-        if (lot.Failed?.At < notice.Schedule.Deadline && act.ReceivedAt < notice.Schedule.Deadline)
+        var failedBeforeDeadline = lot.Failed?.At < notice.Schedule.Deadline;
+        if (failedBeforeDeadline && act.ReceivedAt < notice.Schedule.Deadline)
         {
             return TenderRefusal.WrongStage.With("stage", LotStage.Failed);
         }
 
         // A restored act was received earlier, so its receipt is checked against the deadline instead.
-        if (act.Command is IRestorable { Receipt: not null }
-            && lot.Stage == LotStage.Bidding
-            && !tender.LostPeriods.IsEmpty)
+        var isRestored = act.Command is IRestorable { Receipt: not null };
+        if (isRestored && lot.Stage == LotStage.Bidding && !tender.LostPeriods.IsEmpty)
         {
             return null;
         }
 
-        if ((act.ReceivedAt >= notice.Schedule.Deadline && !SuspensionRules.IsDeadlineSuspended(tender))
-            || lot.Stage > LotStage.Bidding)
+        var isLate = act.ReceivedAt >= notice.Schedule.Deadline && !SuspensionRules.IsDeadlineSuspended(tender);
+        var hasBiddingClosed = lot.Stage > LotStage.Bidding;
+        if (isLate || hasBiddingClosed)
         {
             return TenderOutages.LateBid(tender)
                 .With("deadline", UtcText.Of(notice.Schedule.Deadline)).With("received_at", UtcText.Of(act.ReceivedAt));

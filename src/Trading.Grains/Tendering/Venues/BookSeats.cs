@@ -74,8 +74,14 @@ public sealed record BookSeats(
             return VenueRefusal.BookingTimeWrong;
         }
 
-        if ((Tender is null) != (Lot is null)
-            || (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength)))
+        var namesOnlyTenderOrLot = (Tender is null) != (Lot is null);
+        if (namesOnlyTenderOrLot)
+        {
+            return VenueRefusal.BookingUnexplained;
+        }
+
+        var hasValidPurpose = Note is null ? Tender is not null : IsLine(Note, VenueState.MaxNoteLength);
+        if (!hasValidPurpose)
         {
             return VenueRefusal.BookingUnexplained;
         }
@@ -92,12 +98,11 @@ public sealed record BookSeats(
 
         var day = book.DayOf(BeijingDay.Of(From));
         var seats = book.Seats.RemoveAll(seat => !Seats.Contains(seat.Code));
-        var same = day.Bookings.FirstOrDefault(
-            one =>
-                one.Stands(act.ReceivedAt)
-                && one.Until <= Until
-                && (one.From, one.Tender, one.Lot, one.Note) == (From, Tender, Lot, Note)
-                && one.Seats.SequenceEqual(seats));
+        var same = day.Bookings.FirstOrDefault(one =>
+            one.Stands(act.ReceivedAt)
+            && one.Until <= Until
+            && (one.From, one.Tender, one.Lot, one.Note) == (From, Tender, Lot, Note)
+            && one.Seats.SequenceEqual(seats));
         if (same?.Until == Until)
         {
             return Nothing;
@@ -110,8 +115,11 @@ public sealed record BookSeats(
 
         if (same is not null)
         {
-            return new SeatsExtended(
-                day.Day, same.Number, Until.ToUniversalTime()) { At = act.ReceivedAt, By = act.Actor };
+            return new SeatsExtended(day.Day, same.Number, Until.ToUniversalTime())
+            {
+                At = act.ReceivedAt,
+                By = act.Actor,
+            };
         }
 
         if (day.Bookings.Length >= VenueState.MaxBookingsPerDay)
@@ -119,9 +127,9 @@ public sealed record BookSeats(
             return VenueRefusal.TooManyBookings;
         }
 
-        return new SeatsBooked(new SeatBooking(
-            book.Made + 1, seats, From.ToUniversalTime(), Until.ToUniversalTime(), Tender, Lot,
-            Note)) { At = act.ReceivedAt, By = act.Actor };
+        var booking = new SeatBooking(
+            book.Made + 1, seats, From.ToUniversalTime(), Until.ToUniversalTime(), Tender, Lot, Note);
+        return new SeatsBooked(booking) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

@@ -25,7 +25,8 @@ public sealed record BookVenue(
 {
     internal override Decision<VenueEvent> Decide(VenueState book, CommandEnvelope<VenueCommand> act)
     {
-        var booking = new VenueBooking(book.Made + 1, Venue, From.ToUniversalTime(), Until.ToUniversalTime(), Use, Tender, Note);
+        var booking = new VenueBooking(
+            book.Made + 1, Venue, From.ToUniversalTime(), Until.ToUniversalTime(), Use, Tender, Note);
         var day = BeijingDay.Of(From);
         if (!book.Venues.Contains(Venue))
         {
@@ -37,12 +38,15 @@ public sealed record BookVenue(
             return VenueRefusal.BookingTimeWrong;
         }
 
-        if (Note is null ? Tender is null : !IsLine(Note, VenueState.MaxNoteLength))
+        var hasValidPurpose = Note is null ? Tender is not null : IsLine(Note, VenueState.MaxNoteLength);
+        if (!hasValidPurpose)
         {
             return VenueRefusal.BookingUnexplained;
         }
 
-        if (book.BookingsOn(day).Any(one => one == booking with { Number = one.Number, SeatBooking = one.SeatBooking }))
+        var isRepeated = book.BookingsOn(day)
+            .Any(one => one == booking with { Number = one.Number, SeatBooking = one.SeatBooking });
+        if (isRepeated)
         {
             return Nothing;
         }

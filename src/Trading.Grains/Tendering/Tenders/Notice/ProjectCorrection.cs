@@ -46,8 +46,14 @@ public sealed record ProjectCorrection(string Name, string Approval, bool StateC
             return TenderRefusal.EstimateMissing;
         }
 
-        if (Lots.Length != registered.Lots.Length || Lots.Zip(registered.Lots).Any(pair =>
-            CanonicalJson.DigestOf(pair.First) != CanonicalJson.DigestOf(WithFixedFacts(pair.First, pair.Second))))
+        if (Lots.Length != registered.Lots.Length)
+        {
+            return TenderRefusal.LotsFixed;
+        }
+
+        var changesFixedFacts = Lots.Zip(registered.Lots).Any(pair =>
+            CanonicalJson.DigestOf(pair.First) != CanonicalJson.DigestOf(WithFixedFacts(pair.First, pair.Second)));
+        if (changesFixedFacts)
         {
             return TenderRefusal.LotsFixed;
         }

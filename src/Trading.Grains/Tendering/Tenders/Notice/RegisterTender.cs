@@ -42,31 +42,36 @@ public sealed record RegisterTender(
             return wrongCentre;
         }
 
-        if (!IsValidText(Name) || !IsValidText(Approval) || !CreditCode.IsValid(Tenderee.Value)
-            || Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == Tenderee))
+        if (!IsValidText(Name) || !IsValidText(Approval) || !CreditCode.IsValid(Tenderee.Value))
         {
             return TenderRefusal.NameMissing;
         }
 
-        if (TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules) is null)
+        var isAgencyInvalid = Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == Tenderee);
+        if (isAgencyInvalid)
+        {
+            return TenderRefusal.NameMissing;
+        }
+
+        if (TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules) is not { } packInForce)
         {
             return TenderRefusal.PackUnknown.With("pack", RulePack).With("known", RulePacks.Names);
         }
 
-        if (AgencyCredit?.Entries.FirstOrDefault(entry =>
-            CreditUseRegulation.Current.BarsAgency.Contains(entry.Kind) && entry.RunsOn(BeijingDay.Of(act.ReceivedAt)))
-                is { } ban)
+        var ban = AgencyCredit?.Entries.FirstOrDefault(entry =>
+            CreditUseRegulation.Current.BarsAgency.Contains(entry.Kind) && entry.RunsOn(BeijingDay.Of(act.ReceivedAt)));
+        if (ban is not null)
         {
             return TenderRefusal.AgencyNotToBeEngaged.With("entry", ban.Reference);
         }
 
-        if (Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots
-            || Lots.DistinctBy(plan => plan.Id).Count() != Lots.Length
-            || !Lots.All(plan =>
-                IsValidText(plan.Name)
-                && (plan.Category is not { } category || Enum.IsDefined(category))
-                && (plan.Class is null || TransactionClass.Find(plan.Class) is not null)
-                && plan.Follows is not { Failures: < 1 }))
+        if (Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots)
+        {
+            return TenderRefusal.LotsMalformed;
+        }
+
+        var hasDuplicateIds = Lots.DistinctBy(plan => plan.Id).Count() != Lots.Length;
+        if (hasDuplicateIds || !Lots.All(IsValidPlan))
         {
             return TenderRefusal.LotsMalformed;
         }
@@ -76,21 +81,27 @@ public sealed record RegisterTender(
             return TenderRefusal.EstimateMissing;
         }
 
-        if ((InvitationRules.CheckFollowUpTender(RulePacks.Find(RulePack)!, Lots)
-            ?? ProcurementMethodApproval.CheckFollowUpTender(RulePacks.Find(RulePack)!, Lots)) is { } refusal)
+        var namedPack = RulePacks.Find(RulePack)!;
+        var refusal = InvitationRules.CheckFollowUpTender(namedPack, Lots)
+            ?? ProcurementMethodApproval.CheckFollowUpTender(namedPack, Lots);
+        if (refusal is not null)
         {
             return refusal;
         }
 
         return new TenderRegistered(
-            tender.Id, Name, Tenderee, Agency,
-            TenderTimeLimitCalculator.FindRulePack(RulePack, act.ReceivedAt, tender.Law.Rules)!.Name, StateControlled,
-            Approval, Lots, Centre, AgencyCredit)
+            tender.Id, Name, Tenderee, Agency, packInForce.Name, StateControlled, Approval, Lots, Centre, AgencyCredit)
         {
             At = act.ReceivedAt,
             By = act.Actor,
         };
     }
+
+    private static bool IsValidPlan(LotPlan plan) =>
+        IsValidText(plan.Name)
+        && (plan.Category is not { } category || Enum.IsDefined(category))
+        && (plan.Class is null || TransactionClass.Find(plan.Class) is not null)
+        && plan.Follows is not { Failures: < 1 };
 
     internal static bool IsValidText(string? text) => !string.IsNullOrWhiteSpace(text) && text.Length <= MaxTextLength;
 }

@@ -30,31 +30,69 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var schedule = act.Notice.Schedule;
-        var refusal = act.Lot.Stage == LotStage.Evaluating && !act.Lot.AwaitsSecondOpening
-                ? TenderRefusal.WrongStage.With("stage", act.Lot.Stage)
-            : TenderOutages.IsDeadlineHeld(act.Tender) ? TenderRefusal.DeadlineHeld
-            : (act.Lot.AwaitsSecondOpening && act.Lot.Called is null)
-                || SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot)
-                ? TenderRefusal.OpeningNotCalled
-            : act.Lot.Called is { Opening: var called } && act.At < called ? TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(called))
-            : act.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding) ? TenderRefusal.LotsStillOpen
-            : act.At < schedule.Opening ? TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(schedule.Opening))
-            : EnquiryRules.CheckNotPaused(act.Tender, lot: null)
-                ?? UpheldChallengeRules.Check(act.Tender, act.Lot)
-                ?? (!AbsentCustodianRules.IsQuorum(act.Notice, act.Lot, act.Lot.LiveSetSignatures.Count)
-                    ? TenderRefusal.QuorumMissing
-                        .With("needed", act.Notice.Policy.Threshold.Needed)
-                        .With("found", act.Lot.LiveSetSignatures.Count)
-                    : DecryptionWindowRules.CheckSession(act.Tender, act.Id, Session));
-        refusal ??= (BlindBidOrdering.NeedsKeys(act.Lot) ? BlindKeys?.Last is not null : BlindKeys is null)
-            ? null
-            : TenderRefusal.SessionMalformed.With("field", "blind_keys");
-        if (refusal is not null)
+        if (act.Lot.Stage == LotStage.Evaluating && !act.Lot.AwaitsSecondOpening)
         {
-            return refusal;
+            return TenderRefusal.WrongStage.With("stage", act.Lot.Stage);
         }
 
-        var began = new OpeningBegan(act.Id, Session!, TenderPauses.DecryptionStart(act.Tender, act.Lot, act.At).AddMinutes(schedule.ReleaseWindowMinutes))
+        if (TenderOutages.IsDeadlineHeld(act.Tender))
+        {
+            return TenderRefusal.DeadlineHeld;
+        }
+
+        var isSecondOpeningUnscheduled = act.Lot.AwaitsSecondOpening && act.Lot.Called is null;
+        if (isSecondOpeningUnscheduled || SuspensionRules.NeedsNewOpeningTime(act.Tender, act.Lot))
+        {
+            return TenderRefusal.OpeningNotCalled;
+        }
+
+        if (act.Lot.Called is { Opening: var called } && act.At < called)
+        {
+            return TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(called));
+        }
+
+        if (act.Tender.Lots.Values.Any(lot => lot.Stage == LotStage.Bidding))
+        {
+            return TenderRefusal.LotsStillOpen;
+        }
+
+        if (act.At < schedule.Opening)
+        {
+            return TenderRefusal.OpeningNotDue.With("opening", UtcText.Of(schedule.Opening));
+        }
+
+        if (EnquiryRules.CheckNotPaused(act.Tender, lot: null) is { } paused)
+        {
+            return paused;
+        }
+
+        if (UpheldChallengeRules.Check(act.Tender, act.Lot) is { } challenged)
+        {
+            return challenged;
+        }
+
+        if (!AbsentCustodianRules.IsQuorum(act.Notice, act.Lot, act.Lot.LiveSetSignatures.Count))
+        {
+            return TenderRefusal.QuorumMissing
+                .With("needed", act.Notice.Policy.Threshold.Needed)
+                .With("found", act.Lot.LiveSetSignatures.Count);
+        }
+
+        if (DecryptionWindowRules.CheckSession(act.Tender, act.Id, Session) is { } invalidSession)
+        {
+            return invalidSession;
+        }
+
+        var areBlindKeysAsRequired = BlindBidOrdering.NeedsKeys(act.Lot)
+            ? BlindKeys?.Last is not null
+            : BlindKeys is null;
+        if (!areBlindKeysAsRequired)
+        {
+            return TenderRefusal.SessionMalformed.With("field", "blind_keys");
+        }
+
+        var decryptionStart = TenderPauses.DecryptionStart(act.Tender, act.Lot, act.At);
+        var began = new OpeningBegan(act.Id, Session!, decryptionStart.AddMinutes(schedule.ReleaseWindowMinutes))
         {
             At = act.At, By = act.Actor, AcceptDamage = AcceptDamage,
         };

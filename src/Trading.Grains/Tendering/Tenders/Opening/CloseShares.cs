@@ -25,13 +25,25 @@ public sealed record CloseShares(LotId Lot) : LotCommand(Lot)
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var isQuorum = AbsentCustodianRules.IsQuorum(act.Notice, act.Lot, act.Opening.Shares.Count);
-        var refusal = act.Opening.SharesClosed is { } closed
-                ? TenderRefusal.WindowOver.With("window_ended", UtcText.Of(closed.At))
-            : isQuorum && (act.Opening.SuspendedAt ?? act.At) < OpeningVerdictRules.WaitEnds(act.Notice, act.Lot)
-                ? TenderRefusal.WindowRunning.With("window_ends", UtcText.Of(OpeningVerdictRules.WaitEnds(act.Notice, act.Lot)))
-            : !isQuorum ? OpeningVerdictRules.TooFewCustodians(act.Notice, act.Opening)
-            : null;
-        return refusal is not null ? refusal : new SharesClosed(act.Id) { At = act.At, By = act.Actor };
+        if (act.Opening.SharesClosed is { } closed)
+        {
+            return TenderRefusal.WindowOver.With("window_ended", UtcText.Of(closed.At));
+        }
+
+        var isWaitRunning = isQuorum
+            && (act.Opening.SuspendedAt ?? act.At) < OpeningVerdictRules.WaitEnds(act.Notice, act.Lot);
+        if (isWaitRunning)
+        {
+            return TenderRefusal.WindowRunning
+                .With("window_ends", UtcText.Of(OpeningVerdictRules.WaitEnds(act.Notice, act.Lot)));
+        }
+
+        if (!isQuorum)
+        {
+            return OpeningVerdictRules.TooFewCustodians(act.Notice, act.Opening);
+        }
+
+        return new SharesClosed(act.Id) { At = act.At, By = act.Actor };
     }
 }
 

@@ -41,7 +41,8 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
             return TenderRefusal.ReasonMissing;
         }
 
-        if (release.Decided is not null || (Attribution == Attribution.Reset && release.WindowEnds is not null))
+        var isSecondReset = Attribution == Attribution.Reset && release.WindowEnds is not null;
+        if (release.Decided is not null || isSecondReset)
         {
             return TenderRefusal.AlreadyDecided;
         }

@@ -62,20 +62,37 @@ internal static class DecryptionWindowRules
             || SignedStatementVerifier.TryParse(session.Announcement?.Text, SessionRecord.Parse) is not { } record
             || SignedStatementVerifier.ReadCertificate(session.Certificate) is not { } key)
         {
-            return TenderRefusal.SessionMalformed.With("field", "announcement");
+            return Malformed("announcement");
         }
 
-        var field = record.Tender != tender.Id.Value ? "tender"
-            : record.Lot != lot.Value ? "lot"
-            : !key.PublicKey.Spki.SequenceEqual(record.Session.AsSpan()) ? "session"
-            : session.Announcement!.Check(SucceededKey.Reached(tender.Notice!.CentreCertificates, session.Successors)
-                .Select(certificate => certificate.PublicKey)) is not null
-                ? "signature"
-            : session.Kept.IsDefault
-                || !session.Kept.Select(half => half.Role).Order().SequenceEqual([Role.Attestation, Role.Supervisor])
-                || session.Kept.Any(half => string.IsNullOrEmpty(half.Envelope)) ? "kept"
-            : null;
-        return field is null ? null : TenderRefusal.SessionMalformed.With("field", field);
+        if (record.Tender != tender.Id.Value)
+        {
+            return Malformed("tender");
+        }
+
+        if (record.Lot != lot.Value)
+        {
+            return Malformed("lot");
+        }
+
+        if (!key.PublicKey.Spki.SequenceEqual(record.Session.AsSpan()))
+        {
+            return Malformed("session");
+        }
+
+        var centreKeys = SucceededKey.Reached(tender.Notice!.CentreCertificates, session.Successors)
+            .Select(certificate => certificate.PublicKey);
+        if (session.Announcement!.Check(centreKeys) is not null)
+        {
+            return Malformed("signature");
+        }
+
+        var hasBothKeyShares = !session.Kept.IsDefault
+            && session.Kept.Select(half => half.Role).Order().SequenceEqual([Role.Attestation, Role.Supervisor])
+            && !session.Kept.Any(half => string.IsNullOrEmpty(half.Envelope));
+        return hasBothKeyShares ? null : Malformed("kept");
+
+        static Refusal Malformed(string field) => TenderRefusal.SessionMalformed.With("field", field);
     }
 
     public static bool IsValidReason(string? reason) => !string.IsNullOrWhiteSpace(reason) && reason.Length <= 2_000;

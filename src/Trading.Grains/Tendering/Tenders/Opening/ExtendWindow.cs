@@ -43,8 +43,8 @@ public sealed record ExtendWindow(LotId Lot, int Minutes, string Reason) : LotCo
             return TenderRefusal.ReasonMissing;
         }
 
-        return new WindowExtended(
-            act.Id, act.Opening.WindowEnds.AddMinutes(Minutes), Reason) { At = act.At, By = act.Actor };
+        var windowEnds = act.Opening.WindowEnds.AddMinutes(Minutes);
+        return new WindowExtended(act.Id, windowEnds, Reason) { At = act.At, By = act.Actor };
     }
 }
 

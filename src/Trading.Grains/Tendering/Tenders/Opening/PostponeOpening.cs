@@ -19,7 +19,8 @@ public sealed record PostponeOpening(LotId Lot, DateTimeOffset Opening, string R
             return TenderRefusal.OpeningNotCalled;
         }
 
-        if (Opening <= act.At || Opening <= before || Opening > act.At.AddDays(DecryptionWindowRules.MaxNoticeDays))
+        var isLater = Opening > act.At && Opening > before;
+        if (!isLater || Opening > act.At.AddDays(DecryptionWindowRules.MaxNoticeDays))
         {
             return TenderRefusal.OpeningNotLater.With("opening", UtcText.Of(before));
         }

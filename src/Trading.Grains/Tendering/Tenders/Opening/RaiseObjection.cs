@@ -34,8 +34,8 @@ public sealed record RaiseObjection(LotId Lot, string Text, ShownFrame? Frame = 
             return TenderRefusal.ReasonMissing;
         }
 
-        if (act.Opening.Objections.Count(objection => objection.Raised.Bidder == act.Actor.Party)
-            >= OpeningConfirmationRules.MaximumObjections)
+        var ownObjections = act.Opening.Objections.Count(objection => objection.Raised.Bidder == act.Actor.Party);
+        if (ownObjections >= OpeningConfirmationRules.MaximumObjections)
         {
             return TenderRefusal.TooManyObjections;
         }
@@ -45,8 +45,7 @@ public sealed record RaiseObjection(LotId Lot, string Text, ShownFrame? Frame = 
             return TenderRefusal.FrameUnknown;
         }
 
-        return new ObjectionRaised(
-        act.Id, act.Opening.Objections.Length + 1, act.Actor.Party, Text, Frame)
+        return new ObjectionRaised(act.Id, act.Opening.Objections.Length + 1, act.Actor.Party, Text, Frame)
         {
             At = act.At,
             By = act.Actor,

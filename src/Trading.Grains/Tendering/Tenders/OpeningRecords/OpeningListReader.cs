@@ -34,12 +34,14 @@ public static class OpeningListReader
             return field.Name;
         }
 
-        if (schema.Fields.DistinctBy(one => one.Name).Count() != schema.Fields.Length)
+        var hasDuplicateNames = schema.Fields.DistinctBy(one => one.Name).Count() != schema.Fields.Length;
+        if (hasDuplicateNames)
         {
             return "names";
         }
 
-        if (schema.Fields.Count(one => one.Kind == OpeningListFieldKind.Price) != (isPriced ? 1 : 0))
+        var requiredPriceFields = isPriced ? 1 : 0;
+        if (schema.Fields.Count(one => one.Kind == OpeningListFieldKind.Price) != requiredPriceFields)
         {
             return "price";
         }

@@ -82,9 +82,7 @@ internal static class OpeningViews
         {
             PartsReleased = release.Copy?.Copies.Length ?? release.Released?.Checks.Length
                 ?? release.LastFailure?.Checks.Count(check => check.Cause is null) ?? 0,
-            Way = release.Copy is not null ? ReleaseWay.Copy
-                : release.Released is null ? null
-                : release.Secret is null ? ReleaseWay.Secret : ReleaseWay.SecretAndRecord,
+            Way = ReleaseWayOf(release),
             OwnWindowEnds = release.WindowEnds,
             Members = ConsortiumMembership.Of(lot, bid.Bidder)?.Members,
             Invalid = ConsortiumMembership.InvalidityOf(lot, bid.Bidder),
@@ -95,6 +93,14 @@ internal static class OpeningViews
             ],
         };
     }
+
+    private static ReleaseWay? ReleaseWayOf(BidRelease release) => release switch
+    {
+        { Copy: not null } => ReleaseWay.Copy,
+        { Released: null } => null,
+        { Secret: null } => ReleaseWay.Secret,
+        _ => ReleaseWay.SecretAndRecord,
+    };
 
     private static RowState StateOf(Lot lot, BidRelease release, BidVerdict? verdict)
     {
@@ -146,8 +152,7 @@ internal static class OpeningViews
         return new DrawView(
             draw.IdOf(tender.Id, lot.Id),
             [.. DrawParties.Names.Select((name, index) => PartyOf(tender, draw.Rounds, name, index + 1))],
-            draw is TieDraw ? TieRules.PoolOf(lot) : draw is InviteeDraw ? [.. InvitationRules.PoolOf(lot)]
-                : draw is OrderDraw ? [lot.BlindKeys!.Commitment.ToString()] : [.. lot.Terms!.Coefficients.Select(one => one.ToString())],
+            PoolOf(lot, draw),
             draw.Rounds.Record,
             coefficient?.Seed ?? (draw as TieDraw)?.Result?.Seed ?? (draw as InviteeDraw)?.Result?.Seed ?? (draw as OrderDraw)?.Result?.Seed,
             coefficient?.Index,
@@ -158,6 +163,14 @@ internal static class OpeningViews
             Voids = draw.Voids.IsEmpty ? null : [.. draw.Voids.Select(one => new VoidDraw(one.Party, one.Cause, one.At))],
         };
     }
+
+    private static ImmutableArray<string> PoolOf(Lot lot, LotDraw draw) => draw switch
+    {
+        TieDraw => TieRules.PoolOf(lot),
+        InviteeDraw => [.. InvitationRules.PoolOf(lot)],
+        OrderDraw => [lot.BlindKeys!.Commitment.ToString()],
+        _ => [.. lot.Terms!.Coefficients.Select(one => one.ToString())],
+    };
 
     /// <summary>
     /// Builds the view of one participant in a random draw. Participant 1 is the centre, and participant 2 is the

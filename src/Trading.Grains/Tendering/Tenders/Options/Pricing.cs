@@ -123,12 +123,7 @@ public sealed record Pricing(PriceForm Form)
             return FindItemError(list, price);
         }
 
-        if (price == ceiling)
-        {
-            return null;
-        }
-
-        return $"报价 {price} 元不是招标文件规定的固定价 {ceiling} 元";
+        return price == ceiling ? null : $"报价 {price} 元不是招标文件规定的固定价 {ceiling} 元";
     }
 
     private string? FindRateError(string? text, Money price) =>

@@ -64,7 +64,8 @@ public sealed record SmeReservation(ReservedFor Firms, int? SharePercent = null)
     /// </summary>
     internal string? FaultOf(JsonElement list)
     {
-        if (Sizes().Contains(list.GetProperty(SizeField).GetString()!.Trim()))
+        var declaredSize = list.GetProperty(SizeField).GetString()!.Trim();
+        if (Sizes().Contains(declaredSize))
         {
             return null;
         }

@@ -50,7 +50,8 @@ public sealed record AwardPanel(
             return Declare;
         }
 
-        if (Seats.Any(one => one.HasInterest != false))
+        var haveAllDeclaredNoInterest = Seats.All(one => one.HasInterest == false);
+        if (!haveAllDeclaredNoInterest)
         {
             return null;
         }

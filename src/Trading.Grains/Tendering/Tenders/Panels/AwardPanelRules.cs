@@ -50,9 +50,17 @@ internal static class AwardPanelRules
             return null;
         }
 
-        var command = lot.Award.Panel is not { } panel || panel.Seats.Any(one => one.HasInterest == true)
-            ? Eligible(tender, lot, now).IsEmpty ? "pass_over_candidate" : "form_award_panel"
-            : panel.SeatOf(actor) is { } seat ? panel.NextOf(seat) : null;
+        var command = NextCommandOf(tender, lot, actor, now);
         return command is null ? null : new OpenTask(lot.Id, command, null, Due(lot), lot.Terms!.Decision!.Basis);
+    }
+
+    private static string? NextCommandOf(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
+    {
+        if (lot.Award.Panel is not { } panel || panel.Seats.Any(one => one.HasInterest == true))
+        {
+            return Eligible(tender, lot, now).IsEmpty ? "pass_over_candidate" : "form_award_panel";
+        }
+
+        return panel.SeatOf(actor) is { } seat ? panel.NextOf(seat) : null;
     }
 }

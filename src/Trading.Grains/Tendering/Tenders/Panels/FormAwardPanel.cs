@@ -33,12 +33,17 @@ public sealed record FormAwardPanel(LotId Lot, ImmutableArray<PanelMember> Membe
 
         if (Staff is { } staff && !Members.IsDefault)
         {
-            ImmutableArray<PanelMember> known = [.. Members.SelectMany(one => staff.Where(person => person.Certificate == one.Certificate))];
-            return known.Length == Members.Length ? (this with { Members = known, Staff = null }).Decide(act) : TermsRefusal.PanelMalformed;
+            ImmutableArray<PanelMember> known =
+                [.. Members.SelectMany(one => staff.Where(person => person.Certificate == one.Certificate))];
+            return known.Length == Members.Length
+                ? (this with { Members = known, Staff = null }).Decide(act)
+                : TermsRefusal.PanelMalformed;
         }
 
         var currentPanel = act.Lot.Award.Panel;
-        var candidates = currentPanel is { Rounds.IsEmpty: false } ? currentPanel.Candidates : AwardPanelRules.Eligible(act.Tender, act.Lot, act.At);
+        var candidates = currentPanel is { Rounds.IsEmpty: false }
+            ? currentPanel.Candidates
+            : AwardPanelRules.Eligible(act.Tender, act.Lot, act.At);
         if (currentPanel is not null && !EnquiryRules.IsValidText(Reason))
         {
             return TenderRefusal.ReasonMissing;
@@ -67,8 +72,8 @@ public sealed record FormAwardPanel(LotId Lot, ImmutableArray<PanelMember> Membe
             return TermsRefusal.NoEligibleCandidate;
         }
 
-        return new AwardPanelFormed(
-            act.Id, Members, candidates, currentPanel is null ? null : Reason) { At = act.At, By = act.Actor };
+        var reason = currentPanel is null ? null : Reason;
+        return new AwardPanelFormed(act.Id, Members, candidates, reason) { At = act.At, By = act.Actor };
     }
 }
 

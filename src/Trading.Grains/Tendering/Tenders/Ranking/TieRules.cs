@@ -22,7 +22,9 @@ internal static class TieRules
     {
         choice ??= result.Ties;
         var maxCandidates = lot.Terms?.Decision?.Candidates
-            ?? (TenderTimeLimitCalculator.FindRulePack(tender).Limit(RuleIds.Candidates).AtMost is { } limit ? (int)limit.Floor() : int.MaxValue);
+            ?? (TenderTimeLimitCalculator.FindRulePack(tender).Limit(RuleIds.Candidates).AtMost is { } limit
+                ? (int)limit.Floor()
+                : int.MaxValue);
         var ranking = SameBrandRules.Best(lot, LotAwardLimitRules.Remaining(tender, lot, result));
         var last = ranking.Take(maxCandidates).LastOrDefault()?.Rank;
         if (lot.Terms?.Decision is not null)
@@ -41,10 +43,8 @@ internal static class TieRules
             return Parties(ranking.Where(one => one.Rank <= last));
         }
 
-        return
-        [
-            .. SameBrandRules.FirstOfEach(lot, Ordered(result, Parties(ranking), choice.Order)).Take(maxCandidates)
-        ];
+        var ordered = Ordered(result, Parties(ranking), choice.Order);
+        return [.. SameBrandRules.FirstOfEach(lot, ordered).Take(maxCandidates)];
     }
 
     /// <summary>The candidates of a result who share their rank with another, in the order of the ranking.</summary>
@@ -90,10 +90,10 @@ internal static class TieRules
             return CheckEarlierOrder(act, choice!);
         }
 
-        return (TenderTimeLimitCalculator.FindRulePack(act.Tender).DrawsTies
+        var notOrdered = TenderTimeLimitCalculator.FindRulePack(act.Tender).DrawsTies
             ? TenderRefusal.TiesNotOrdered with { Article = DrawArticle }
-            : TenderRefusal.TiesNotOrdered)
-            .With("tied", string.Join(' ', tied));
+            : TenderRefusal.TiesNotOrdered;
+        return notOrdered.With("tied", string.Join(' ', tied));
     }
 
     /// <summary>
@@ -113,11 +113,8 @@ internal static class TieRules
 
         if (lot.Award.Draw.Result is { } drawn)
         {
-            return
-            [
-                .. SameBrandRules.FirstOfEach(
-                    lot, Ordered(lot.Award.Published!.Result, lot.Award.Published.Candidates, drawn.Order))
-            ];
+            var ordered = Ordered(lot.Award.Published!.Result, lot.Award.Published.Candidates, drawn.Order);
+            return [.. SameBrandRules.FirstOfEach(lot, ordered)];
         }
 
         return lot.Award.Published!.Candidates;

@@ -86,7 +86,8 @@ internal static class ShortlistRules
     public static (string Field, string Article)? ErrorOf(RulePack pack, ProcurementMethodDefinition plan, LotTerms terms)
     {
         const string Page = "docs/invitations.md";
-        if (plan.IsUnpriced != terms.OtherMethod is PassOrFail)
+        var isPassOrFail = terms.OtherMethod is PassOrFail;
+        if (plan.IsUnpriced != isPassOrFail)
         {
             return ("other_method", plan.IsUnpriced ? pack.Limit(RuleIds.Shortlisted).Source : Page);
         }

@@ -56,7 +56,8 @@ internal static class ShortlistViews
         }
 
         var listed = parties.Select(one => one.Party).ToHashSet();
-        var rejections = QualificationRules.AllRejections(lot, lot.Evaluation?.Review?.Rejections ?? []).ToLookup(one => one.Bidder);
+        var rejections = QualificationRules.AllRejections(lot, lot.Evaluation?.Review?.Rejections ?? [])
+            .ToLookup(one => one.Bidder);
         var fullView = new OwnShortlist(
             lot.Id, parties,
             [
@@ -85,7 +86,7 @@ internal static class ShortlistViews
             return fullView with
             {
                 Parties = fullView.Parties.RemoveAll(one => one.Party != actor.Party),
-                Out = fullView.Out.RemoveAll(one => one.Party != actor.Party)
+                Out = fullView.Out.RemoveAll(one => one.Party != actor.Party),
             };
         }
 

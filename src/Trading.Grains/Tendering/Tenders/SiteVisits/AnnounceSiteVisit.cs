@@ -30,8 +30,10 @@ public sealed record AnnounceSiteVisit(LotId Lot, DateTimeOffset Begins, string 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var (schedule, earlier) = (act.Notice.Schedule, act.Lot.SiteVisits?.Length ?? 0);
-        var followsSale = TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement && ProcurementMethodDefinition.Of(act.Tender).HasPublicOpening;
-        var isRepeated = act.Lot.SiteVisits is [.., var last] && (last.Begins, last.Place, last.Text, last.File) == (Begins, Place, Text, File);
+        var followsSale = TenderTimeLimitCalculator.FindRulePack(act.Tender).IsProcurement
+            && ProcurementMethodDefinition.Of(act.Tender).HasPublicOpening;
+        var isRepeated = act.Lot.SiteVisits is [.., var last]
+            && (last.Begins, last.Place, last.Text, last.File) == (Begins, Place, Text, File);
         if (isRepeated)
         {
             return TenderRefusal.NotedAlready;
@@ -67,8 +69,11 @@ public sealed record AnnounceSiteVisit(LotId Lot, DateTimeOffset Begins, string 
             return refusal;
         }
 
-        return new SiteVisitAnnounced(
-            act.Id, earlier + 1, Begins.ToUniversalTime(), Place, Text, File) { At = act.At, By = act.Actor };
+        return new SiteVisitAnnounced(act.Id, earlier + 1, Begins.ToUniversalTime(), Place, Text, File)
+        {
+            At = act.At,
+            By = act.Actor,
+        };
     }
 }
 

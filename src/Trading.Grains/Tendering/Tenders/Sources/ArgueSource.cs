@@ -39,18 +39,22 @@ public sealed record ArgueSource(LotId Lot, bool IsUpheld, string Conclusion, Im
             return SingleSourceRefusal.SourceOpinionsMissing;
         }
 
-        if ((source.StageAt(act.At) switch
+        var refusal = source.StageAt(act.At) switch
         {
             SourceStage.Objected => null,
             SourceStage.Publicity => SingleSourceRules.CheckPendingStep(source, act.At),
             _ => SingleSourceRefusal.SourceNotObjected,
-        }) is { } refusal)
+        };
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        return new SourceArgued(
-            act.Id, source.Objections.Length, IsUpheld, Conclusion, Opinions!.Value) { At = act.At, By = act.Actor };
+        return new SourceArgued(act.Id, source.Objections.Length, IsUpheld, Conclusion, Opinions.Value)
+        {
+            At = act.At,
+            By = act.Actor,
+        };
     }
 }
 

@@ -21,20 +21,39 @@ public sealed record NoteSourceApproval(LotId Lot, string Authority, string Appr
             return unstated;
         }
 
+        var source = act.Tender.Sources[act.Id];
+
         // The approval date must not precede the end of the public notice period or the last supplementary
         // justification. With no notice period, it may even precede the tender's registration.
-        var source = act.Tender.Sources[act.Id];
-        var isEarly = new[] { source.Stated.Until, source.Arguments.LastOrDefault()?.At }.Max() is { } earliest && Day < BeijingDay.Of(earliest);
-        var refusal = !SingleSourceRules.IsLine(Authority) ? SingleSourceRefusal.SourceMalformed.With("field", "authority")
-            : !SingleSourceRules.IsLine(Approval) ? SingleSourceRefusal.SourceMalformed.With("field", "approval")
-            : source.StageAt(act.At) != SourceStage.AwaitsApproval
-                ? SingleSourceRules.CheckPendingStep(source, act.At) ?? SingleSourceRefusal.SourceNeedsNoApproval
-            : isEarly
-                || Day > BeijingDay.Of(act.At)
-                || Day < TenderTimeLimitCalculator.FindRulePack(act.Tender).Clock(RuleIds.SourcePublicity).EffectiveFrom
-                ? SingleSourceRefusal.SourceApprovalDay
-            : null;
-        return refusal is not null ? refusal : new SourceApproved(act.Id, Authority, Approval, Day) { At = act.At, By = act.Actor };
+        var isEarly = new[] { source.Stated.Until, source.Arguments.LastOrDefault()?.At }.Max() is { } earliest
+            && Day < BeijingDay.Of(earliest);
+        if (!SingleSourceRules.IsLine(Authority))
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", "authority");
+        }
+
+        if (!SingleSourceRules.IsLine(Approval))
+        {
+            return SingleSourceRefusal.SourceMalformed.With("field", "approval");
+        }
+
+        if (source.StageAt(act.At) != SourceStage.AwaitsApproval)
+        {
+            return SingleSourceRules.CheckPendingStep(source, act.At) ?? SingleSourceRefusal.SourceNeedsNoApproval;
+        }
+
+        if (isEarly || Day > BeijingDay.Of(act.At))
+        {
+            return SingleSourceRefusal.SourceApprovalDay;
+        }
+
+        var publicityRule = TenderTimeLimitCalculator.FindRulePack(act.Tender).Clock(RuleIds.SourcePublicity);
+        if (Day < publicityRule.EffectiveFrom)
+        {
+            return SingleSourceRefusal.SourceApprovalDay;
+        }
+
+        return new SourceApproved(act.Id, Authority, Approval, Day) { At = act.At, By = act.Actor };
     }
 }
 

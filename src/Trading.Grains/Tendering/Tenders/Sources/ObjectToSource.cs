@@ -30,13 +30,15 @@ public sealed record ObjectToSource(LotId Lot, string Text, string? From = null)
             return unstated;
         }
 
-        var (source, isEntered) = (act.Tender.Sources[act.Id], act.Actor.Role is Role.Tenderee or Role.Agency or Role.Supervisor);
+        var source = act.Tender.Sources[act.Id];
+        var isEntered = act.Actor.Role is Role.Tenderee or Role.Agency or Role.Supervisor;
         if (!EnquiryRules.IsValidText(Text))
         {
             return SingleSourceRefusal.SourceMalformed.With("field", "text");
         }
 
-        if (isEntered ? !SingleSourceRules.IsLine(From) : From is not null)
+        var isFromValid = isEntered ? SingleSourceRules.IsLine(From) : From is null;
+        if (!isFromValid)
         {
             return SingleSourceRefusal.SourceMalformed.With("field", "from");
         }
@@ -46,9 +48,14 @@ public sealed record ObjectToSource(LotId Lot, string Text, string? From = null)
             return SingleSourceRefusal.SourceNotInPublicity;
         }
 
-        if (source.Objections.Length >= Limit
-            || (!isEntered
-                && source.Objections.Count(one => one.From is null && one.By.Party == act.Actor.Party) >= OwnLimit))
+        if (source.Objections.Length >= Limit)
+        {
+            return SingleSourceRefusal.SourceObjectionsFull;
+        }
+
+        var hasReachedOwnLimit = !isEntered
+            && source.Objections.Count(one => one.From is null && one.By.Party == act.Actor.Party) >= OwnLimit;
+        if (hasReachedOwnLimit)
         {
             return SingleSourceRefusal.SourceObjectionsFull;
         }

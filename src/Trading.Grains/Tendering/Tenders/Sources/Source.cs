@@ -104,7 +104,8 @@ public sealed record Source(SourceStated Stated)
             return SourceStage.Publicity;
         }
 
-        if (Objections.Length > (Arguments.LastOrDefault()?.Objections ?? 0))
+        var hasUnansweredObjections = Objections.Length > (Arguments.LastOrDefault()?.Objections ?? 0);
+        if (hasUnansweredObjections)
         {
             return SourceStage.Objected;
         }

@@ -19,11 +19,9 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var (before, pack, plan, registration) = (
-            act.Tender.Sources.GetValueOrDefault(act.Id),
-            TenderTimeLimitCalculator.FindRulePack(act.Tender),
-            act.Lot.Plan,
-            act.Tender.Registration!);
+        var before = act.Tender.Sources.GetValueOrDefault(act.Id);
+        var pack = TenderTimeLimitCalculator.FindRulePack(act.Tender);
+        var (plan, registration) = (act.Lot.Plan, act.Tender.Registration!);
         if (!ProcurementMethodDefinition.Of(act.Tender).HasSingleSource)
         {
             return SingleSourceRefusal.SourceNotAsked;
@@ -44,10 +42,10 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
             return SingleSourceRefusal.SourceMalformed.With("field", field);
         }
 
-        if (Case.Supplier == registration.Tenderee
+        var isOnPurchasingSide = Case.Supplier == registration.Tenderee
             || Case.Supplier == registration.Agency
-            || Case.Supplier == registration.By.Party
-            || plan.Follows?.Refused?.Contains(Case.Supplier) == true)
+            || Case.Supplier == registration.By.Party;
+        if (isOnPurchasingSide || plan.Follows?.Refused?.Contains(Case.Supplier) == true)
         {
             return SingleSourceRefusal.SourceSupplierBarred;
         }
@@ -57,11 +55,13 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
             return SingleSourceRefusal.SourceOpinionsMissing;
         }
 
-        if (Case.Emergency is not null
-            && pack.Limit(RuleIds.EmergencyAdditions) is var emergency
-            && BeijingDay.Of(act.At) < emergency.EffectiveFrom)
+        if (Case.Emergency is not null)
         {
-            return SingleSourceRefusal.EmergencyNotInForce with { Article = emergency.Source };
+            var emergency = pack.Limit(RuleIds.EmergencyAdditions);
+            if (BeijingDay.Of(act.At) < emergency.EffectiveFrom)
+            {
+                return SingleSourceRefusal.EmergencyNotInForce with { Article = emergency.Source };
+            }
         }
 
         if (CheckAdditions(act, pack) is { } refusal)
@@ -69,15 +69,22 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
             return refusal;
         }
 
-        var publicity = SingleSourceRules.NeedsPublicity(plan, Case) ? pack.Due(RuleIds.SourcePublicity, act.At, act.Tender.Law.Calendar) : null;
-        return publicity is not null && TenderTimeLimitCalculator.Refuse(publicity, TenderRefusal.BeyondCalendar) is { } calendarRefusal ? calendarRefusal
-            : new SourceStated(
-                act.Id, $"{registration.Name} · {plan.Name}", Case, SingleSourceRules.NeedsApproval(plan, Case),
-                publicity?.NotBefore?.ToUniversalTime(), publicity?.Article)
-            {
-                At = act.At,
-                By = act.Actor,
-            };
+        var publicity = SingleSourceRules.NeedsPublicity(plan, Case)
+            ? pack.Due(RuleIds.SourcePublicity, act.At, act.Tender.Law.Calendar)
+            : null;
+        if (publicity is not null
+            && TenderTimeLimitCalculator.Refuse(publicity, TenderRefusal.BeyondCalendar) is { } calendarRefusal)
+        {
+            return calendarRefusal;
+        }
+
+        return new SourceStated(
+            act.Id, $"{registration.Name} · {plan.Name}", Case, SingleSourceRules.NeedsApproval(plan, Case),
+            publicity?.NotBefore?.ToUniversalTime(), publicity?.Article)
+        {
+            At = act.At,
+            By = act.Actor,
+        };
     }
 
     private static string? FindInvalidField(SourceCase? justification)
@@ -117,8 +124,14 @@ public sealed record StateSource(LotId Lot, SourceCase Case) : LotCommand(Lot)
             return "opinions";
         }
 
-        if (justification.First is not null != (justification.Ground == SourceGround.Addition)
-            || (justification.First is not null && !IsValidContract(justification.First)))
+        var namesOriginalContract = justification.First is not null;
+        var isAddition = justification.Ground == SourceGround.Addition;
+        if (namesOriginalContract != isAddition)
+        {
+            return "first";
+        }
+
+        if (justification.First is not null && !IsValidContract(justification.First))
         {
             return "first";
         }

@@ -23,19 +23,19 @@ public sealed record LiftStop(int Stop, string? Notice, string? Reason = null) :
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
         var stop = tender.Stops.FirstOrDefault(one => one.Ordered.Number == Stop && one.Lifted is null);
+        if (stop is null)
+        {
+            return TenderRefusal.StopUnknown.With("stop", Stop);
+        }
+
         var isExpiry = act.Actor.Role == Role.Platform;
-        var refusal = stop is null ? TenderRefusal.StopUnknown.With("stop", Stop)
-            : isExpiry ? stop.Ordered.Ends is not { } ends || act.ReceivedAt < ends || Notice is not null ? TenderRefusal.StopRunning : null
-            : act.Actor.Party != stop.Ordered.By.Party ? TenderRefusal.StopOfAnother
-            : !SuspensionRules.IsValidNoticeNumber(Notice) ? TenderRefusal.NameMissing.With("field", "notice")
-            : Reason is not null && !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : null;
+        var refusal = isExpiry ? CheckExpiry(stop, act.ReceivedAt) : CheckWrittenNotice(stop, act.Actor);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var (now, from, pause) = (act.ReceivedAt, act.ReceivedAt, stop!.Ordered.Pause);
+        var (now, from, pause) = (act.ReceivedAt, act.ReceivedAt, stop.Ordered.Pause);
 
         // A brief suspension needs no notice, unless it could cut short the notice of another pause.
         var hasOtherPause = tender.Stops.Length > 1 || tender.Outages is not null;
@@ -48,6 +48,32 @@ public sealed record LiftStop(int Stop, string? Notice, string? Reason = null) :
 
         var moved = SuspensionRules.ExtendedDeadlines(ResponseConfidentialityRules.PublicOf(tender), stop, now, from);
         return new StopLifted(Stop, Notice, Reason, moved) { At = now, By = act.Actor, From = pause is null ? null : from };
+    }
+
+    private Refusal? CheckExpiry(TenderStop stop, DateTimeOffset now)
+    {
+        var hasExpired = stop.Ordered.Ends is { } ends && now >= ends;
+        return hasExpired && Notice is null ? null : TenderRefusal.StopRunning;
+    }
+
+    private Refusal? CheckWrittenNotice(TenderStop stop, Actor actor)
+    {
+        if (actor.Party != stop.Ordered.By.Party)
+        {
+            return TenderRefusal.StopOfAnother;
+        }
+
+        if (!SuspensionRules.IsValidNoticeNumber(Notice))
+        {
+            return TenderRefusal.NameMissing.With("field", "notice");
+        }
+
+        if (Reason is not null && !EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        return null;
     }
 }
 

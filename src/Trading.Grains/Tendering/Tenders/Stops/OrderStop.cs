@@ -45,7 +45,9 @@ public sealed record OrderStop(
             return TenderRefusal.LotUnknown.With("lot", unknown);
         }
 
-        if (!tender.LotsInOrder.Any(lot => lot.Stage != LotStage.RecordClosed && Lots?.Contains(lot.Id) != false))
+        var coversUnarchivedLot = tender.LotsInOrder.Any(lot =>
+            lot.Stage != LotStage.RecordClosed && Lots?.Contains(lot.Id) != false);
+        if (!coversUnarchivedLot)
         {
             return TenderRefusal.WrongStage.With("stage", LotStage.RecordClosed);
         }
@@ -65,8 +67,9 @@ public sealed record OrderStop(
             return TenderRefusal.StopKnown;
         }
 
-        if (Phases is { } phases
-            && (phases.IsEmpty || phases.Distinct().Count() != phases.Length || !phases.All(Enum.IsDefined)))
+        var arePhasesMalformed = Phases is { } phases
+            && (phases.IsEmpty || phases.Distinct().Count() != phases.Length || !phases.All(Enum.IsDefined));
+        if (arePhasesMalformed)
         {
             return TenderRefusal.NameMissing.With("field", "phases");
         }

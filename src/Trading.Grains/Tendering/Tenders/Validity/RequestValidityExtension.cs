@@ -19,15 +19,32 @@ public sealed record RequestValidityExtension(LotId Lot, DateOnly Until, string 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var (today, last) = (BeijingDay.Of(act.At), BidValidity.RequestedLastDay(act.Tender, act.Lot));
-        var earliest = BeijingDay.Of(act.Lot.Validity.Requests is [.., var before] ? before.At : act.Notice.Schedule.Deadline);
+        var earliest = BeijingDay.Of(
+            act.Lot.Validity.Requests is [.., var before] ? before.At : act.Notice.Schedule.Deadline);
         var isMalformed = Until <= last || Until < today || Until > last.AddDays(BidValidity.MaximumDays)
-            || SentOn > today || SentOn < earliest || act.Lot.Validity.Requests.Length >= BidValidity.MaximumExtensions;
-        var refusal = AwardLifecycle.Check(act, AwardStep.ExtendValidity)
-            ?? (!EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-                : (SentOn ?? today) > last ? BidValidity.Refuse(act.Tender, TenderRefusal.ValidityRequestLate, last)
-                : isMalformed ? BidValidity.Refuse(act.Tender, TenderRefusal.ValidityRequestMalformed, last)
-                : null);
-        return refusal is not null ? refusal : new ValidityExtensionRequested(act.Id, Until, Reason, SentOn) { At = act.At, By = act.Actor };
+            || SentOn > today || SentOn < earliest
+            || act.Lot.Validity.Requests.Length >= BidValidity.MaximumExtensions;
+        if (AwardLifecycle.Check(act, AwardStep.ExtendValidity) is { } blocked)
+        {
+            return blocked;
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if ((SentOn ?? today) > last)
+        {
+            return BidValidity.Refuse(act.Tender, TenderRefusal.ValidityRequestLate, last);
+        }
+
+        if (isMalformed)
+        {
+            return BidValidity.Refuse(act.Tender, TenderRefusal.ValidityRequestMalformed, last);
+        }
+
+        return new ValidityExtensionRequested(act.Id, Until, Reason, SentOn) { At = act.At, By = act.Actor };
     }
 }
 
