@@ -10,13 +10,30 @@ internal static partial class HolderNameParser
 {
     public static string Of(DistinguishedName subject, string? code)
     {
-        var (common, organisation) = (subject[DistinguishedName.CommonName] ?? "", subject[DistinguishedName.Organization] ?? "");
-        var name = common.Split('@') is [_, var cfca, _, _] ? cfca
-            : common == code ? subject[DistinguishedName.OrganizationalUnit] ?? ""
-            : code is not null && !common.Any(char.IsLetter) && organisation.StartsWith(code, StringComparison.Ordinal) ? organisation[code.Length..]
-            : common;
-        name = IdentityNumber().Replace(name, "").Trim();
+        var name = IdentityNumber().Replace(RawNameOf(subject, code), "").Trim();
         return name.Any(char.IsLetter) ? name : "";
+    }
+
+    private static string RawNameOf(DistinguishedName subject, string? code)
+    {
+        var common = subject[DistinguishedName.CommonName] ?? "";
+        var organisation = subject[DistinguishedName.Organization] ?? "";
+        if (common.Split('@') is [_, var cfca, _, _])
+        {
+            return cfca;
+        }
+
+        if (common == code)
+        {
+            return subject[DistinguishedName.OrganizationalUnit] ?? "";
+        }
+
+        if (code is not null && !common.Any(char.IsLetter) && organisation.StartsWith(code, StringComparison.Ordinal))
+        {
+            return organisation[code.Length..];
+        }
+
+        return common;
     }
 
     /// <summary>

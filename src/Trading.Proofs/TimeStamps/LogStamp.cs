@@ -45,18 +45,28 @@ public sealed record LogStamp(string Checkpoint, ImmutableArray<string> Tokens)
         var stamps = Stamps();
         for (var i = 0; i < stamps.Length; i++)
         {
-            var fault = stamps[i].Fault(Evidence(i), roots)
-                ?? (i == 0 ? null
-                    : stamps[i].Algorithm!.Hash([]).Length < StampAlgorithm.Sha384.Hash([]).Length ? "it was renewed with a digest shorter than SHA-384"
-                    : !stamps[i - 1].Certificate!.HeldAt(stamps[i].At)
-                        ? string.Create(
-                            CultureInfo.InvariantCulture,
-                            $"it was renewed at {stamps[i].At:O}, when the certificate of {stamps[i - 1].Service} was not valid")
-                        : null);
+            var fault = stamps[i].Fault(Evidence(i), roots) ?? (i == 0 ? null : CheckRenewal(stamps[i - 1], stamps[i]));
             if (fault is not null)
             {
                 return fault;
             }
+        }
+
+        return null;
+    }
+
+    private static string? CheckRenewal(TimeStamp previous, TimeStamp renewal)
+    {
+        if (renewal.Algorithm!.Hash([]).Length < StampAlgorithm.Sha384.Hash([]).Length)
+        {
+            return "it was renewed with a digest shorter than SHA-384";
+        }
+
+        if (!previous.Certificate!.HeldAt(renewal.At))
+        {
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"it was renewed at {renewal.At:O}, when the certificate of {previous.Service} was not valid");
         }
 
         return null;

@@ -55,12 +55,7 @@ internal sealed class FolderFileStorage : IFileStorage
                 throw new InvalidDataException($"There is no folder {_root}. Mount or create it. Nothing was changed.");
             }
 
-            if (File.Exists(MarkFile))
-            {
-                return File.ReadAllText(MarkFile);
-            }
-
-            return null;
+            return File.Exists(MarkFile) ? File.ReadAllText(MarkFile) : null;
         }
     }
 

@@ -42,9 +42,19 @@ internal sealed class NationalPlatformDestination(
         // Wait until the read models have processed the triggering event, because they supply the deal codes and party
         // names.
         var trades = await tradeQuery.Read(cancellation);
-        IEnumerable<DataExchangeMessage> messages = subject.KeyOf(AuctionGrain.Kind) is { } auction
-            ? await trades.Find(new AuctionId(auction), cancellation) is { } sale ? AuctionMessageMapper.Of(sale, centre) : []
-            : await trades.Find(new TenderId(subject.KeyOf(TenderGrain.Kind)!), cancellation) is { } tender ? TenderMessageMapper.Of(tender, centre) : [];
+        IEnumerable<DataExchangeMessage> messages = [];
+        if (subject.KeyOf(AuctionGrain.Kind) is { } auction)
+        {
+            if (await trades.Find(new AuctionId(auction), cancellation) is { } sale)
+            {
+                messages = AuctionMessageMapper.Of(sale, centre);
+            }
+        }
+        else if (await trades.Find(new TenderId(subject.KeyOf(TenderGrain.Kind)!), cancellation) is { } tender)
+        {
+            messages = TenderMessageMapper.Of(tender, centre);
+        }
+
         return
         [
             .. messages.Select(message => new OutboxMessage(

@@ -49,10 +49,18 @@ internal sealed partial class DocumentIssuer(
         WithDocumentLock(document, async () =>
         {
             var entry = (await Register(plan.Stream)).Find(document);
-            var filled = format != DocumentFileFormat.Docx ? null
-                : entry is null ? await composer.FillTemplate(plan, document)
-                : entry.Content.Docx is { } stored ? await store.Read(stored, cancellation) : null;
+            var filled = format == DocumentFileFormat.Docx ? await ReadFilledTemplate() : null;
             return filled ?? renderer.Render(await composer.Read(plan, document, entry, cancellation), format);
+
+            async Task<byte[]?> ReadFilledTemplate()
+            {
+                if (entry is null)
+                {
+                    return await composer.FillTemplate(plan, document);
+                }
+
+                return entry.Content.Docx is { } stored ? await store.Read(stored, cancellation) : null;
+            }
         }, cancellation);
 
     public async Task<Digest> Issue(DocumentPlan plan, PlannedDocument document, DocumentFileFormat format, CancellationToken cancellation) =>

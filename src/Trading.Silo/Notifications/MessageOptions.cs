@@ -99,7 +99,6 @@ public sealed record MessageOptions
     /// <summary>Describes the first unusable setting, if any.</summary>
     internal string? Error()
     {
-        const string Prefix = Trading.Silo.Feeds.Webhooks.WebhookCaller.SecretPrefix;
         if (Smtp.Length > 0 && !IsUrl(Smtp, "smtp", "smtps"))
         {
             return "Smtp should be smtps://host:465 or smtp://host:587";
@@ -115,8 +114,7 @@ public sealed record MessageOptions
             return "Gateway should be an https or http address";
         }
 
-        if (Gateway.Length > 0 && !(GatewaySecret.StartsWith(Prefix, StringComparison.Ordinal)
-            && System.Buffers.Text.Base64.IsValid(GatewaySecret.AsSpan(Prefix.Length), out var bytes) && bytes >= 24))
+        if (Gateway.Length > 0 && !IsValidSecret(GatewaySecret))
         {
             return "GatewaySecret should be whsec_ and at least 24 bytes in base64";
         }
@@ -148,7 +146,8 @@ public sealed record MessageOptions
 
     private string? WeComError()
     {
-        if (WeComCorpId.Length + WeComSecret.Length == 0)
+        var isConfigured = WeComCorpId.Length + WeComSecret.Length > 0;
+        if (!isConfigured)
         {
             return null;
         }
@@ -164,6 +163,14 @@ public sealed record MessageOptions
         }
 
         return null;
+    }
+
+    private static bool IsValidSecret(string secret)
+    {
+        const string Prefix = Trading.Silo.Feeds.Webhooks.WebhookCaller.SecretPrefix;
+        return secret.StartsWith(Prefix, StringComparison.Ordinal)
+            && System.Buffers.Text.Base64.IsValid(secret.AsSpan(Prefix.Length), out var bytes)
+            && bytes >= 24;
     }
 
     private static bool IsUrl(string text, params string[] schemes) =>

@@ -101,9 +101,7 @@ internal static class AuditEventParser
 
     private static AuditEventData OfParty(RecordedEvent @event, JsonElement body, string party)
     {
-        var certificate = body.TryGetProperty("certificate", out var value)
-            ? value.ValueKind == JsonValueKind.Object ? Text(value, "id") : value.GetString()
-            : body.TryGetProperty("signing", out var signing) ? Text(signing, "id") : null;
+        var certificate = CertificateIdOf(body);
         var isRole = @event.Type is "role_granted" or "role_revoked";
         return WithActor(
             new AuditEventData(ActFamily.Party)
@@ -114,6 +112,16 @@ internal static class AuditEventParser
                 After = @event.Type is "certificate_revoked" ? null : DigestOf(certificate ?? Text(body, "successor")),
             },
             body);
+    }
+
+    private static string? CertificateIdOf(JsonElement body)
+    {
+        if (body.TryGetProperty("certificate", out var value))
+        {
+            return value.ValueKind == JsonValueKind.Object ? Text(value, "id") : value.GetString();
+        }
+
+        return body.TryGetProperty("signing", out var signing) ? Text(signing, "id") : null;
     }
 
     private static AuditEventData OfRefusal(RecordedEvent @event, JsonElement body, string targetStream)

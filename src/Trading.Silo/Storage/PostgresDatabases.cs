@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Security.Cryptography;
 using Npgsql;
 
@@ -183,16 +184,37 @@ public sealed class PostgresDatabases : IDatabases
         connection.Run($"begin; {PostgresSchema.SynchronousCommitSql}");
         var fault = connection.ReadRow(
             "select current_setting('fsync'), current_setting('server_encoding'), pg_is_in_recovery(), current_setting('synchronous_commit')",
-            row => row.GetString(0) != "on" ? "its server runs with fsync = off, so what it acknowledges may be lost"
-                : row.GetString(1) != "UTF8" ? $"its encoding is {row.GetString(1)}, not UTF8 (createdb -E UTF8 -T template0)"
-                : row.GetBoolean(2) ? "its server is a standby, which takes no writes"
-                : row.GetString(3) != "on" ? "a pooler before it does not keep a transaction in one session (PgBouncer: pool_mode = session)"
-                : null);
+            FindSettingError);
         connection.Run("rollback");
         if (fault is not null)
         {
             throw new UnusableDatabaseException($"The database {_name} cannot be used: {fault}.");
         }
+    }
+
+    private static string? FindSettingError(DbDataReader row)
+    {
+        if (row.GetString(0) != "on")
+        {
+            return "its server runs with fsync = off, so what it acknowledges may be lost";
+        }
+
+        if (row.GetString(1) != "UTF8")
+        {
+            return $"its encoding is {row.GetString(1)}, not UTF8 (createdb -E UTF8 -T template0)";
+        }
+
+        if (row.GetBoolean(2))
+        {
+            return "its server is a standby, which takes no writes";
+        }
+
+        if (row.GetString(3) != "on")
+        {
+            return "a pooler before it does not keep a transaction in one session (PgBouncer: pool_mode = session)";
+        }
+
+        return null;
     }
 }
 

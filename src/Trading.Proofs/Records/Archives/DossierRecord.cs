@@ -82,7 +82,8 @@ public sealed record DossierRecord(
     /// <inheritdoc/>
     protected override string? Contradiction()
     {
-        if ((Number == 1) != (Follows is null))
+        var isMainVolume = Number == 1;
+        if (isMainVolume != (Follows is null))
         {
             return "a supplement names the part before it, and the volume none";
         }
@@ -92,11 +93,11 @@ public sealed record DossierRecord(
             return $"the path {file.Path} is not plain and relative";
         }
 
-        if (AreAscending(Files.Select(f => f.Path)))
+        if (!AreAscending(Files.Select(f => f.Path)))
         {
-            return null;
+            return "the files are sorted by the bytes of their paths, each once";
         }
 
-        return "the files are sorted by the bytes of their paths, each once";
+        return null;
     }
 }

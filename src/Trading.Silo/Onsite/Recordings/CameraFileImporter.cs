@@ -144,13 +144,34 @@ internal sealed class CameraFileImporter(
 
         var until = camera.From + seen.Length.Value;
         var (isKnown, bookings) = await RoomOf(camera, until, scan);
-        var times = RecordingCoverageCalculator.MergePeriods(bookings.Select(one => (one.From - SegmentTimeRules.Margin, one.Until + SegmentTimeRules.Margin)));
-        var refusal = bookings.IsEmpty && !isKnown ? RecordingRefusal.CameraRoomUnknown
-            : seen.Length == TimeSpan.Zero ? RecordingRefusal.CameraFileUnreadable
-            : camera.IsClockOff(until, seen.Written, seen.Since - seen.First) ? RecordingRefusal.RecorderClockOff
-            : bookings.IsEmpty ? RecordingRefusal.RecordingUnbooked
-            : !times.Any(one => one.From <= camera.From && until <= one.Until) ? RecordingRefusal.PieceBeyondBooking
-            : scan.BlockedCentres.GetValueOrDefault(camera.Centre ?? CentreId.All);
+        var times = RecordingCoverageCalculator.MergePeriods(
+            bookings.Select(one => (one.From - SegmentTimeRules.Margin, one.Until + SegmentTimeRules.Margin)));
+        if (bookings.IsEmpty && !isKnown)
+        {
+            return RecordingRefusal.CameraRoomUnknown;
+        }
+
+        if (seen.Length == TimeSpan.Zero)
+        {
+            return RecordingRefusal.CameraFileUnreadable;
+        }
+
+        if (camera.IsClockOff(until, seen.Written, seen.Since - seen.First))
+        {
+            return RecordingRefusal.RecorderClockOff;
+        }
+
+        if (bookings.IsEmpty)
+        {
+            return RecordingRefusal.RecordingUnbooked;
+        }
+
+        if (!times.Any(one => one.From <= camera.From && until <= one.Until))
+        {
+            return RecordingRefusal.PieceBeyondBooking;
+        }
+
+        var refusal = scan.BlockedCentres.GetValueOrDefault(camera.Centre ?? CentreId.All);
         if (refusal is not null)
         {
             return refusal;

@@ -162,11 +162,22 @@ internal sealed class RecordingSegmentReceiver(
             // Skip a file that is already stored. This happens if the server stopped after importing the file but
             // before deleting it from the inbox.
             var overlapping = state.FindOverlapping(camera.Source, camera.From, until).ToArray();
-            var refusal = overlapping.Any(one => one.Original == original) ? null
-                : overlapping.Length > 0 ? RecordingRefusal.CamerasShareName
-                : state.Takes.Count >= TenderRecordings.MostTakes ? RecordingRefusal.TooManyPieces
-                : await Seal(tender, occupancy.Booking);
-            if (refusal is not null)
+            if (overlapping.Any(one => one.Original == original))
+            {
+                continue;
+            }
+
+            if (overlapping.Length > 0)
+            {
+                return RecordingRefusal.CamerasShareName;
+            }
+
+            if (state.Takes.Count >= TenderRecordings.MostTakes)
+            {
+                return RecordingRefusal.TooManyPieces;
+            }
+
+            if (await Seal(tender, occupancy.Booking) is { } refusal)
             {
                 return refusal;
             }
