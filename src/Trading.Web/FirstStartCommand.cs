@@ -110,7 +110,8 @@ internal static class FirstStartCommand
     private static bool IsSamePerson(Certificate one, Certificate other, string centre) =>
         TakenCertificate.Of(one).Name is var name && name == TakenCertificate.Of(other).Name && !name.StartsWith(centre, StringComparison.Ordinal);
 
-    private static string? CheckCertificate(Certificate certificate, CertificateUsage usage, Certificate? centre, Certificate[] issuers, DateTimeOffset now)
+    private static string? CheckCertificate(
+        Certificate certificate, CertificateUsage usage, Certificate? centre, Certificate[] issuers, DateTimeOffset now)
     {
         if (certificate.CreditCode is null)
         {

@@ -162,9 +162,7 @@ internal sealed class AuctionRoomModel(
                     ? WaitingStatusMessage.OfDraw(rounds.Parties, rounds.OthersMayActAt, role, texts) : null;
             }
 
-            MoneyAddress = room.Terms.Deposit == Money.Zero || visitor.Id == room.Terms.Host?.Firm ? null
-                : visitor.Is(Role.Finance) ? $"/auctions/{room.Id}/ledger"
-                    : visitor.Is(Role.Bidder) ? $"/auctions/{room.Id}/deposit" : null;
+            MoneyAddress = DepositAddressOf(room, visitor);
             Actions = await cards.ActionsOf(room, visitor);
             Deposit = Actions?.Number is null ? null : await cards.DepositOf(room, visitor.As(Role.Bidder).Party);
             Refused = visitor.Is(Role.Supervisor) ? await ListRefusals(room.Id) : null;
@@ -206,6 +204,21 @@ internal sealed class AuctionRoomModel(
 
         Bidders = [.. (shown.Top?.Down() ?? []).Select(offer => offer.Number)];
         return Page();
+    }
+
+    private static string? DepositAddressOf(AuctionRoom room, CurrentUser visitor)
+    {
+        if (room.Terms.Deposit == Money.Zero || visitor.Id == room.Terms.Host?.Firm)
+        {
+            return null;
+        }
+
+        if (visitor.Is(Role.Finance))
+        {
+            return $"/auctions/{room.Id}/ledger";
+        }
+
+        return visitor.Is(Role.Bidder) ? $"/auctions/{room.Id}/deposit" : null;
     }
 
     private async Task<ImmutableArray<AuctionWarning>> ListAlerts(Actor supervisor)

@@ -35,12 +35,19 @@ internal static class SavedSearchParser
         filter.Kind switch { "works" => texts["工程建设"], "procurement" => texts["政府采购"], var other => other },
         filter.Notice is { } notice ? texts[DomainLabels.Of(notice)] : null,
         filter.State is { } state ? texts[DomainLabels.Of(state)] : null,
-        filter.Region is not { } region ? null
-            : Regions.Provinces.FirstOrDefault(one => one.Code == region) is { } province
-                ? texts.IsEnglish ? province.English : province.Chinese
-                : $"{texts["地区"]} {region}",
+        filter.Region is { } region ? DescribeRegion(region, texts) : null,
         filter.Least is null ? null : texts["不低于 {0} 万元", filter.Field("least")],
         filter.Most is null ? null : texts["不高于 {0} 万元", filter.Field("most")],
         filter.Centre is { } centre ? $"{texts["交易中心"]} {centre}" : null,
     }.OfType<string>());
+
+    private static string DescribeRegion(string region, PageLocalizer texts)
+    {
+        if (Regions.Provinces.FirstOrDefault(one => one.Code == region) is { } province)
+        {
+            return texts.IsEnglish ? province.English : province.Chinese;
+        }
+
+        return $"{texts["地区"]} {region}";
+    }
 }

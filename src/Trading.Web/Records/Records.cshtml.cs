@@ -68,9 +68,21 @@ internal sealed class ArchivesModel(
         Typed = Request.Query["digest"] is [{ Length: > 0 } text] ? text.Trim() : null;
         Asked = Typed is not null && Digest.TryParse(Typed.ToLowerInvariant(), out var digest) ? digest : null;
         Owner = Asked is { } asked ? await archives.OwnerOf(asked, cancellation) : null;
-        Other = Asked is not { } record || Owner is not null ? null
-            : await draws.OwnerOf(record, cancellation) is { } draw ? ($"/draws/{draw}", draw.Value)
-            : await selections.OwnerOf(record, cancellation) is { } selection ? ($"/selections/{selection}", selection.Value)
-            : null;
+        Other = Asked is { } record && Owner is null ? await FindOtherOwner(record, cancellation) : null;
+    }
+
+    private async Task<(string Address, string Name)?> FindOtherOwner(Digest record, CancellationToken cancellation)
+    {
+        if (await draws.OwnerOf(record, cancellation) is { } draw)
+        {
+            return ($"/draws/{draw}", draw.Value);
+        }
+
+        if (await selections.OwnerOf(record, cancellation) is { } selection)
+        {
+            return ($"/selections/{selection}", selection.Value);
+        }
+
+        return null;
     }
 }

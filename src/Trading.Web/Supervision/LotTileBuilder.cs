@@ -69,9 +69,7 @@ internal sealed class LotTileBuilder(
         // late keeps that warning, even while it progresses normally.
         var isLate = now - (until ?? since) > DashboardTile.StuckAfter || tile.Undecided > 0
             || view.Warnings.Any(one => one is { Unit: WarningUnit.Minutes, Rule: not "opening_late_minutes" } && one.Evidence == tile.Room);
-        var status = lot.Stage > LotStage.Opened ? TileProgressStatus.Finished
-            : now < tile.At ? TileProgressStatus.Upcoming
-            : isLate ? TileProgressStatus.Late : TileProgressStatus.Running;
+        var status = OpeningStatusOf(lot.Stage, isUpcoming: now < tile.At, isLate);
         var isFinished = status == TileProgressStatus.Finished;
         var stage = isFinished ? DomainLabels.Of(lot.Stage) : PhaseOf(opening);
         var isSuspended = StageBadge.IsSuspended(tender, lot.Id, lot.Stage == LotStage.Bidding ? tile.Stage : lot.Stage);
@@ -90,6 +88,21 @@ internal sealed class LotTileBuilder(
                 _ => null,
             },
         };
+    }
+
+    private static TileProgressStatus OpeningStatusOf(LotStage stage, bool isUpcoming, bool isLate)
+    {
+        if (stage > LotStage.Opened)
+        {
+            return TileProgressStatus.Finished;
+        }
+
+        if (isUpcoming)
+        {
+            return TileProgressStatus.Upcoming;
+        }
+
+        return isLate ? TileProgressStatus.Late : TileProgressStatus.Running;
     }
 
     /// <summary>Names the phase. The room's label for the last one, 异议, would suggest that somebody has objected.</summary>

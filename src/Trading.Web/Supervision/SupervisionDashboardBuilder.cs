@@ -68,8 +68,7 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
             var opening = view.Opening;
             yield return new OpeningTile(
                 tender.Id, registration.Name, lot.Id, lot.Plan.Name, TenderViews.StageAt(tender, lot, now), opening?.Began ?? scheduledAt, opening?.Phase,
-                lot.Stage == LotStage.Failed ? null : opening is null ? scheduledAt
-                    : opening.Phase == OpeningPhase.BidderRelease ? opening.WindowEnds : null,
+                lot.Stage == LotStage.Failed ? null : CountdownEndOf(opening, scheduledAt),
                 opening?.Rows.Count(row => row.State != RowState.Sealed),
                 opening?.Rows.Count(row => row.State is RowState.Released or RowState.Opened),
                 opening?.Locks.Count(one => one.Released) ?? 0,
@@ -82,6 +81,13 @@ internal sealed class SupervisionDashboardBuilder(ISupervisedTenders tenders, IE
                     : 0);
         }
     }
+
+    private static DateTimeOffset? CountdownEndOf(OpeningView? opening, DateTimeOffset scheduledAt) => opening switch
+    {
+        null => scheduledAt,
+        { Phase: OpeningPhase.BidderRelease } => opening.WindowEnds,
+        _ => null,
+    };
 
     private static WarningCard CardOf(SupervisionWarning warning)
     {

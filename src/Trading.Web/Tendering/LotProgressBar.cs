@@ -50,11 +50,25 @@ internal static class LotProgressBar
                 var (due, at, article) = i == now && lot.Failure is { } failed
                     ? (failed.Cause == FailureCause.Terminated ? "终止" : "流标", failed.At, failed.Article)
                     : TimeLimitOf(i, tender, lot);
-                var state = i < now ? ProgressStepState.Done : i > now ? ProgressStepState.Ahead
-                    : lot.Failure is not null ? ProgressStepState.Failed : ProgressStepState.Now;
+                var state = StateOf(i, now, lot);
                 return new LotProgressStep(name, state, due, at, at is null ? null : article);
             }),
         ];
+    }
+
+    private static ProgressStepState StateOf(int step, int currentStep, LotView lot)
+    {
+        if (step < currentStep)
+        {
+            return ProgressStepState.Done;
+        }
+
+        if (step > currentStep)
+        {
+            return ProgressStepState.Ahead;
+        }
+
+        return lot.Failure is not null ? ProgressStepState.Failed : ProgressStepState.Now;
     }
 
     private const int ResultStep = 5;

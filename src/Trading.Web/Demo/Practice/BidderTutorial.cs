@@ -65,10 +65,7 @@ internal sealed record BidderTutorial(TenderView Tender, bool HasBid, string? Qu
             new(t["答复评标委员会的提问"], t["报价明显偏低或者算错时，评标委员会书面提问，只给一小时；不答复，最低价也可能被否决。"], !questions.IsEmpty && questions.All(one => one.AnsweredAt is not null))
             {
                 Act = openQuestion is null ? null : new("/desk", t["去答复"]), Due = openQuestion?.Until,
-                Passed = noBidReason
-                    ?? (openQuestion is not null ? null
-                        : !questions.IsEmpty ? t["没有在时限内答复"]
-                            : lot.Stage > LotStage.Evaluating ? t["评标委员会没有向您提问"] : null),
+                Passed = noBidReason ?? NoAnswerReason(),
             },
             new(t["看结果，自己核验"], t["中标的话先签合同。归档后下载公开档案，不联网也能逐项重算；再对一遍自己的回执。"], lot.Stage == LotStage.RecordClosed)
             {
@@ -77,6 +74,21 @@ internal sealed record BidderTutorial(TenderView Tender, bool HasBid, string? Qu
             },
         ];
         return new BidderTutorial(tender, hasBid, openQuestion?.Text, [.. steps]);
+
+        string? NoAnswerReason()
+        {
+            if (openQuestion is not null)
+            {
+                return null;
+            }
+
+            if (!questions.IsEmpty)
+            {
+                return t["没有在时限内答复"];
+            }
+
+            return lot.Stage > LotStage.Evaluating ? t["评标委员会没有向您提问"] : null;
+        }
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Parties;
 using Trading.Grains.Shell;
 using Trading.Grains.Specialties;
 using Trading.Web.Platform.Identity;
@@ -27,8 +28,16 @@ internal sealed class SpecialtiesModel(SpecialtyNames names, CurrentUserAccessor
         Words = string.IsNullOrWhiteSpace(words) ? null : words.Trim();
         Found = [.. List.Names.Where(one => Words is null || one.Key.StartsWith(Words, StringComparison.OrdinalIgnoreCase)
             || one.Value.Contains(Words, StringComparison.Ordinal)).Take(MaxRows)];
-        Entering = await visitors.Find() is not { } visitor ? null
-            : visitor.Is(Role.Reception) ? Role.Reception
-            : visitor.Is(Role.SystemAdministrator) ? Role.SystemAdministrator : null;
+        Entering = await visitors.Find() is { } visitor ? ImportingRoleOf(visitor) : null;
+    }
+
+    private static Role? ImportingRoleOf(CurrentUser visitor)
+    {
+        if (visitor.Is(Role.Reception))
+        {
+            return Role.Reception;
+        }
+
+        return visitor.Is(Role.SystemAdministrator) ? Role.SystemAdministrator : null;
     }
 }

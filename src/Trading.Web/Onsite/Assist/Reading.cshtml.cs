@@ -121,19 +121,30 @@ internal sealed class SideBySideReadingModel(
         }
 
         var chosen = Room.Bids.FirstOrDefault(one => one.Bidder.Value == bid);
-        var input = !MayAsk ? null
-            : use == LanguageModelUseCase.Summary ? SummaryInput()
-            : chosen is not null
-                && UsesOf(Chosen).Contains(use)
-                && (await bids.Of([chosen], ExtractionTimeout, cancellation))[0] is { } text
-                ? InputOf(use, text)
-                : null;
+        var input = MayAsk ? await RequestedInput(use, chosen, cancellation) : null;
         if (input is not null && (await assistant.Ask(AnswerScope, input).WaitAsync(cancellation)).Refusal is { } refusal)
         {
             return await Show((use, chosen?.Bidder, refusal), cancellation);
         }
 
         return LocalRedirect($"{AddressOf(Chosen)}#{(chosen is null ? "summary" : $"bid-{Room.Bids.IndexOf(chosen) + 1}")}");
+    }
+
+    private async Task<LanguageModelInput?> RequestedInput(
+        LanguageModelUseCase use, MarkedBid? chosen, CancellationToken cancellation)
+    {
+        if (use == LanguageModelUseCase.Summary)
+        {
+            return SummaryInput();
+        }
+
+        if (chosen is null || !UsesOf(Chosen).Contains(use))
+        {
+            return null;
+        }
+
+        var extracted = await bids.Of([chosen], ExtractionTimeout, cancellation);
+        return extracted[0] is { } text ? InputOf(use, text) : null;
     }
 
     public string AddressOf(BidSearchCriterion? criterion) => Here + (criterion is null ? "" : QueryString.Create("for", criterion.Id).Value);

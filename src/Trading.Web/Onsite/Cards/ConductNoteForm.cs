@@ -41,7 +41,9 @@ public sealed class ConductNoteForm
     /// <summary>Parses the note, or returns a refusal.</summary>
     internal (ConductNote? Note, Refusal? Refusal) ToNote()
     {
-        var isTime = DateTime.TryParseExact(Seen, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var seen) && seen.Year > 1;
+        var isTime = DateTime.TryParseExact(
+            Seen, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var seen)
+            && seen.Year > 1;
         var bidders = (Bidders ?? "")
             .ToUpperInvariant()
             .Split([' ', ',', ';', '，', '；', '、'], StringSplitOptions.RemoveEmptyEntries)
@@ -63,10 +65,11 @@ public sealed class ConductNoteForm
             return (null, AlertRefusal.CardTimeWrong);
         }
 
-        return (new ConductNote(
+        var note = new ConductNote(
             tender, Row ?? "", AlertModel.Clean(Text), Lot, [.. bidders.OfType<PartyId>()], Seat,
             isTime ? new DateTimeOffset(seen, BeijingDay.Offset) : null,
-            string.IsNullOrWhiteSpace(Recording) ? null : Recording.Trim(), Grave), null);
+            string.IsNullOrWhiteSpace(Recording) ? null : Recording.Trim(), Grave);
+        return (note, null);
     }
 
     /// <summary>

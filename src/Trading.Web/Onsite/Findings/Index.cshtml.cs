@@ -65,15 +65,7 @@ internal sealed class FindingsModel(
             return NotFound();
         }
 
-        Refusal = file is not { Length: > 0 and <= RegistryComparison.PageBytes } ? FindingRefusal.ComparisonPageWrong
-            : Bidders.Where(one => $"{one.Lot} {one.Bidder}" == Form.Bid).ToArray() is not [var bid] ? FindingRefusal.ComparedBidUnopened
-            : Form is not { Subject: { } subject, Differs: { } differs } ? FindingRefusal.ComparisonMalformed
-            : await SaveComparison(
-                file,
-                new(
-                    bid.Lot, bid.Bidder, subject, Form.Registry?.Trim() ?? "", Form.Stated?.Trim() ?? "",
-                    Form.Published?.Trim() ?? "", differs, default),
-                cancellation);
+        Refusal = await SubmitComparison(file, cancellation);
         if (Refusal is null)
         {
             return LocalRedirect($"{Address}/findings#compared");
@@ -81,6 +73,29 @@ internal sealed class FindingsModel(
 
         Response.StatusCode = RefusalStatusCodes.Of(Refusal.Code);
         return Page();
+    }
+
+    private async Task<Refusal?> SubmitComparison(IFormFile? file, CancellationToken cancellation)
+    {
+        if (file is not { Length: > 0 and <= RegistryComparison.PageBytes })
+        {
+            return FindingRefusal.ComparisonPageWrong;
+        }
+
+        if (Bidders.Where(one => $"{one.Lot} {one.Bidder}" == Form.Bid).ToArray() is not [var bid])
+        {
+            return FindingRefusal.ComparedBidUnopened;
+        }
+
+        if (Form is not { Subject: { } subject, Differs: { } differs })
+        {
+            return FindingRefusal.ComparisonMalformed;
+        }
+
+        var comparison = new RegistryComparison(
+            bid.Lot, bid.Bidder, subject, Form.Registry?.Trim() ?? "", Form.Stated?.Trim() ?? "",
+            Form.Published?.Trim() ?? "", differs, default);
+        return await SaveComparison(file, comparison, cancellation);
     }
 
     private async Task<Refusal?> SaveComparison(IFormFile file, RegistryComparison comparison, CancellationToken cancellation)

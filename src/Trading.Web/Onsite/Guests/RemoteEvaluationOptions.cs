@@ -26,7 +26,8 @@ public sealed record RemoteEvaluationOptions
     /// <exception cref="InvalidDataException">The setting cannot be used.</exception>
     internal PartnerCentreRegistry ReadPartners(string? origin)
     {
-        ImmutableArray<PartnerCentre> all = [.. Partners.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(ReadOne)];
+        var entries = Partners.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        ImmutableArray<PartnerCentre> all = [.. entries.Select(ReadOne)];
         var own = OriginOf(origin);
         if (all.IsEmpty)
         {
@@ -39,8 +40,7 @@ public sealed record RemoteEvaluationOptions
                 "Guests:Partners requires a valid Centre:Origin, the URL that partner centres use for this centre.");
         }
 
-        if (all.Length > Grains.Guests.PartnerCentreRegistry.MaxPartners
-            || all.Select(one => one.Address).Append(own).Distinct().Count() <= all.Length)
+        if (all.Length > Grains.Guests.PartnerCentreRegistry.MaxPartners || RepeatsAnAddress(all, own))
         {
             throw new InvalidDataException(
                 "Guests:Partners must list at most 100 centres, without duplicates and without this centre.");
@@ -48,6 +48,9 @@ public sealed record RemoteEvaluationOptions
 
         return new PartnerCentreRegistry(own, all);
     }
+
+    private static bool RepeatsAnAddress(ImmutableArray<PartnerCentre> partners, string own) =>
+        partners.Select(one => one.Address).Append(own).Distinct().Count() <= partners.Length;
 
     private static PartnerCentre ReadOne(string entry)
     {

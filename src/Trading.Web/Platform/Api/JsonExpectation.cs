@@ -112,8 +112,9 @@ internal sealed partial record JsonExpectation(string? Missing, string Expected)
     {
         if (type.IsEnum)
         {
-            return
-                $"one of {string.Join(", ", Enum.GetValues(type).Cast<object>().Select(value => JsonSerializer.SerializeToElement(value, GrainJson.Options)))}";
+            var values = Enum.GetValues(type).Cast<object>()
+                .Select(value => JsonSerializer.SerializeToElement(value, GrainJson.Options));
+            return $"one of {string.Join(", ", values)}";
         }
 
         if (type == typeof(bool))

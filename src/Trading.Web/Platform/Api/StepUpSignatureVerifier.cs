@@ -75,13 +75,7 @@ internal sealed class StepUpSignatureVerifier(
             throw new RefusedException(StepUpRefusal.StepUpCertificateDiffers);
         }
 
-        var differs = record.Act != commandName ? "act"
-            : record.Tender != RouteValue(call, "tender") ? "tender"
-            : record.Party != RouteValue(call, "party") ? "party"
-            : record.Lot != LotOf(request.Command) ? "lot"
-            : record.Command != request.CommandId.Value ? "command"
-            : null;
-        if (differs is not null)
+        if (FindDifferingField(call, commandName, request, record) is { } differs)
         {
             throw new RefusedException(StepUpRefusal.StepUpActDiffers.With("field", differs));
         }
@@ -90,6 +84,37 @@ internal sealed class StepUpSignatureVerifier(
         {
             throw new RefusedException(StepUpRefusal.StepUpContentDiffers);
         }
+    }
+
+    private static string? FindDifferingField(
+        ApiRequestContext call, string commandName, ActRequest<JsonElement> request, StepUpRecord record)
+    {
+        if (record.Act != commandName)
+        {
+            return "act";
+        }
+
+        if (record.Tender != RouteValue(call, "tender"))
+        {
+            return "tender";
+        }
+
+        if (record.Party != RouteValue(call, "party"))
+        {
+            return "party";
+        }
+
+        if (record.Lot != LotOf(request.Command))
+        {
+            return "lot";
+        }
+
+        if (record.Command != request.CommandId.Value)
+        {
+            return "command";
+        }
+
+        return null;
     }
 
     /// <summary>Returns the command's digest; null if it has no canonical form, for example because of a lone surrogate.</summary>

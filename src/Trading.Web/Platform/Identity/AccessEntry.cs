@@ -59,11 +59,6 @@ internal sealed record AccessEntry(DateTimeOffset At, string Type, string? Addre
             return Refusal;
         }
 
-        if (english)
-        {
-            return known.English;
-        }
-
-        return known.Chinese;
+        return english ? known.English : known.Chinese;
     }
 }

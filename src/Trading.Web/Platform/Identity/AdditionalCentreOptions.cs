@@ -48,21 +48,34 @@ public sealed record AdditionalCentreOptions
         var all = ImmutableArray.CreateBuilder<InstalledCentre>();
         all.Add(new InstalledCentre(null, division, first.Name, first.Phone)
         {
-            Authority = AuthorityOf("Centre", first.Authority), Account = AccountOf(first.Account, first.AccountName, first.Bank, first.Name),
+            Authority = AuthorityOf("Centre", first.Authority),
+            Account = AccountOf(first.Account, first.AccountName, first.Bank, first.Name),
         });
         foreach (var (code, one) in Entries(configuration))
         {
             var section = $"{Section}:{code}";
-            all.Add(!CentreId.IsCode(code) || !Regions.IsPrefix(code[..6]) || code == division
-                    ? throw new InvalidDataException($"{section} is not a valid additional centre: expected a unique division code of 6, 9 or 12 digits.")
-                : string.IsNullOrWhiteSpace(one.Name) ? throw new InvalidDataException($"{section}:Name is missing. Every centre needs a name.")
-                : one.Operator.Length > 0 && !CreditCode.IsValid(one.Operator)
-                    ? throw new InvalidDataException($"{section}:Operator is not a valid credit code.")
-                : new InstalledCentre(new CentreId(code), code, one.Name, one.Phone)
-                {
-                    Authority = AuthorityOf(section, one.Authority),
-                    Account = AccountOf(one.Account, one.AccountName, one.Bank, one.Name), Operator = one.Operator,
-                });
+            if (!CentreId.IsCode(code) || !Regions.IsPrefix(code[..6]) || code == division)
+            {
+                throw new InvalidDataException(
+                    $"{section} is not a valid additional centre: expected a unique division code of 6, 9 or 12 digits.");
+            }
+
+            if (string.IsNullOrWhiteSpace(one.Name))
+            {
+                throw new InvalidDataException($"{section}:Name is missing. Every centre needs a name.");
+            }
+
+            if (one.Operator.Length > 0 && !CreditCode.IsValid(one.Operator))
+            {
+                throw new InvalidDataException($"{section}:Operator is not a valid credit code.");
+            }
+
+            all.Add(new InstalledCentre(new CentreId(code), code, one.Name, one.Phone)
+            {
+                Authority = AuthorityOf(section, one.Authority),
+                Account = AccountOf(one.Account, one.AccountName, one.Bank, one.Name),
+                Operator = one.Operator,
+            });
         }
 
         return new InstalledCentres(all.ToImmutable());

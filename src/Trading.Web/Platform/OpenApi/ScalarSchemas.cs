@@ -75,14 +75,10 @@ internal static class ScalarSchemas
 
         if (type == typeof(DateOnly))
         {
-            return (
-                "Day",
-                new JsonObject
-                {
-                    ["type"] = "string",
-                    ["format"] = "date",
-                    ["description"] = "A day in Beijing: 2026-11-20."
-                });
+            return ("Day", new JsonObject
+            {
+                ["type"] = "string", ["format"] = "date", ["description"] = "A day in Beijing: 2026-11-20.",
+            });
         }
 
         if (type == typeof(TimeOnly))

@@ -31,12 +31,30 @@ internal static partial class RoomViewBuilder
         {
             Stopped = tender.Stops.Where(stop => stop.Holds(lot.Id, TenderPhase.Opening)).Select(stop => stop.Notice).ToArray() is [_, ..] notices
                 ? string.Join('、', notices) : null,
-            Outage = tender.IsDeadlineHeld == true ? "held"
-                : lot.Opening?.SuspendedAt is not null ? "suspended"
-                : PausedClock.IsStopped(lot.Opening?.WindowEnds) ? "paused"
-                : tender.Outages?.Any(one => one.Until > lot.Opening?.Began && one.Since < lot.Opening?.WindowEnds) == true ? "restored"
-                : null,
+            Outage = OutageStatusOf(tender, lot),
         };
+    }
+
+    private static string? OutageStatusOf(TenderView tender, LotView lot)
+    {
+        if (tender.IsDeadlineHeld == true)
+        {
+            return "held";
+        }
+
+        if (lot.Opening?.SuspendedAt is not null)
+        {
+            return "suspended";
+        }
+
+        if (PausedClock.IsStopped(lot.Opening?.WindowEnds))
+        {
+            return "paused";
+        }
+
+        var hadOutageDuringWindow =
+            tender.Outages?.Any(one => one.Until > lot.Opening?.Began && one.Since < lot.Opening?.WindowEnds) == true;
+        return hadOutageDuringWindow ? "restored" : null;
     }
 
     /// <summary>

@@ -84,7 +84,8 @@ internal sealed class ProjectModel(
     /// <summary>Returns the address of a task's form, which may be on this page.</summary>
     public string AddressOf(InboxItem item)
     {
-        if (Staff?.Tasks.Any(task => task.Key == item.Key) == true)
+        var isStaffTask = Staff?.Tasks.Any(task => task.Key == item.Key) == true;
+        if (isStaffTask)
         {
             return $"#{item.Key}";
         }

@@ -107,12 +107,7 @@ internal sealed class DraftStepChecklist
             return IsEdited(step, lot) ? ("已修改", "good") : ("未修改", "");
         }
 
-        if (IsEdited(step, lot))
-        {
-            return ("已填写", "good");
-        }
-
-        return ("沿用预设", "");
+        return IsEdited(step, lot) ? ("已填写", "good") : ("沿用预设", "");
     }
 
     public static (string Word, string Class) StatusOf(IEnumerable<DraftProblem> problems) => problems.MaxBy(one => one.IsWrong) switch

@@ -62,10 +62,14 @@ internal static class OpeningWaitMessages
                 texts["本人不在的，由有同一角色的同事签字。投标人不签字，不影响开标。"]),
         };
 
-    private static WaitingStatusMessage ForBidders(OpeningView opening, Func<PartyId, string> nameOf, DateTimeOffset now, PageLocalizer texts)
+    private static WaitingStatusMessage ForBidders(
+        OpeningView opening, Func<PartyId, string> nameOf, DateTimeOffset now, PageLocalizer texts)
     {
-        var late = opening.Rows.Where(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad).ToArray();
-        var names = WaitingStatusMessage.Join(late.Take(NamesShown).Select(row => nameOf(row.Bidder)), texts) + (late.Length > NamesShown ? "…" : "");
+        var late = opening.Rows
+            .Where(row => row.State is RowState.Waiting or RowState.Fetched or RowState.ReleaseBad)
+            .ToArray();
+        var names = WaitingStatusMessage.Join(late.Take(NamesShown).Select(row => nameOf(row.Bidder)), texts)
+            + (late.Length > NamesShown ? "…" : "");
         if (late.Length == 0 && now >= opening.WindowEnds)
         {
             return new(texts["等待主持人截止解密"], null, texts["解密时限已过，请主持人点击“截止解密”；主持人不在的，由交易中心组织科办理。"]);
@@ -76,7 +80,8 @@ internal static class OpeningWaitMessages
             return new(texts["等待主持人截止解密"], opening.WindowEnds, texts["主持人不在的，到时由系统截止。"]);
         }
 
-        if (now >= opening.WindowEnds && !late.Any(row => now < row.OwnWindowEnds))
+        var haveAllWindowsEnded = now >= opening.WindowEnds && !late.Any(row => now < row.OwnWindowEnds);
+        if (haveAllWindowsEnded)
         {
             return new(
                 texts["解密时限已过，等待交易中心组织科与监督人员认定未解密的责任：{0}", names], null,

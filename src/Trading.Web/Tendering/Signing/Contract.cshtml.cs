@@ -56,9 +56,8 @@ internal sealed class ContractModel(
         if (await visitors.Find() is { } visitor)
         {
             MayRead = ContractFileApi.MayRead(Tender, Lot, visitor.InEachRole);
-            Drafter = Lot.Stage != LotStage.Awarded || (Contract?.Day is not null && Contract.Signed.Length > 1) ? null
-                : visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee ? Role.Tenderee
-                : visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
+            var mayBeDrafted = Lot.Stage == LotStage.Awarded && (Contract?.Day is null || Contract.Signed.Length <= 1);
+            Drafter = mayBeDrafted ? PurchasingRoleOf(visitor) : null;
             foreach (var role in new[] { Role.Tenderee, Role.Agency, Role.Bidder }.Where(visitor.Is))
             {
                 foreach (var task in (await Grain.ViewFor(visitor.As(role)))?.Tasks.Where(task => task.Lot == Lot.Id) ?? [])
@@ -69,6 +68,16 @@ internal sealed class ContractModel(
         }
 
         return Page();
+    }
+
+    private Role? PurchasingRoleOf(CurrentUser visitor)
+    {
+        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
+        {
+            return Role.Tenderee;
+        }
+
+        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
     }
 
     /// <summary>The role in which the visitor can publish the signed contract now, or null.</summary>

@@ -82,10 +82,7 @@ internal sealed class SiteVisitsModel(
 
         try
         {
-            Refusal = StageOf(Lot) != LotStage.Bidding ? TenderRefusal.WrongStage
-                : sender() is not { } actor ? TenderRefusal.PartyNotAllowed
-                : file is { Length: 0 or > MaxFileBytes } ? SiteVisitRefusal.SiteVisitFileWrong
-                : await commands.Send(Tender.Id.Value, actor, command(file is null ? null : await Store(actor, file, cancellation)));
+            Refusal = await CheckAndSend(sender, file, command, cancellation);
         }
         catch (DocumentRefusedException e)
         {
@@ -100,6 +97,29 @@ internal sealed class SiteVisitsModel(
 
         Response.StatusCode = RefusalStatusCodes.Of(Refusal.Code);
         return Page();
+    }
+
+    private async Task<Refusal?> CheckAndSend(
+        Func<Actor?> sender, IFormFile? file, Func<SiteVisitFile?, TenderCommand> command,
+        CancellationToken cancellation)
+    {
+        if (StageOf(Lot) != LotStage.Bidding)
+        {
+            return TenderRefusal.WrongStage;
+        }
+
+        if (sender() is not { } actor)
+        {
+            return TenderRefusal.PartyNotAllowed;
+        }
+
+        if (file is { Length: 0 or > MaxFileBytes })
+        {
+            return SiteVisitRefusal.SiteVisitFileWrong;
+        }
+
+        return await commands.Send(
+            Tender.Id.Value, actor, command(file is null ? null : await Store(actor, file, cancellation)));
     }
 
     private async Task<SiteVisitFile> Store(Actor owner, IFormFile file, CancellationToken cancellation)

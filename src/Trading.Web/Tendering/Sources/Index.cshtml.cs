@@ -62,13 +62,34 @@ internal sealed class SingleSourceModel(
         }
 
         IsLoggedIn = true;
-        Purchaser = Lot.Stage != LotStage.Registered || Stage == SourceStage.Abandoned ? null
-            : visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee ? Role.Tenderee
-            : visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
-        Objector = Stage != SourceStage.Publicity ? null : Purchaser ?? (
-            visitor.Is(Role.Supervisor) && visitor.As(Role.Supervisor).Serves(Tender.Centre) ? Role.Supervisor
-            : visitor.Is(Role.Bidder) ? Role.Bidder
-            : visitor.Is(Role.Expert) ? Role.Expert : null);
+        var isProcedureOpen = Lot.Stage == LotStage.Registered && Stage != SourceStage.Abandoned;
+        Purchaser = isProcedureOpen ? PurchasingRoleOf(visitor) : null;
+        Objector = Stage == SourceStage.Publicity ? Purchaser ?? ObjectingRoleOf(visitor) : null;
         return Page();
+    }
+
+    private Role? PurchasingRoleOf(CurrentUser visitor)
+    {
+        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
+        {
+            return Role.Tenderee;
+        }
+
+        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
+    }
+
+    private Role? ObjectingRoleOf(CurrentUser visitor)
+    {
+        if (visitor.Is(Role.Supervisor) && visitor.As(Role.Supervisor).Serves(Tender.Centre))
+        {
+            return Role.Supervisor;
+        }
+
+        if (visitor.Is(Role.Bidder))
+        {
+            return Role.Bidder;
+        }
+
+        return visitor.Is(Role.Expert) ? Role.Expert : null;
     }
 }

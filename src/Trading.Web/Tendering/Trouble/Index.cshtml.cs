@@ -97,10 +97,18 @@ internal sealed class LotIncidentModel(
         Bidders = Offered.ContainsKey("open_hearing") ? [.. (bonds?.Bonds ?? []).Where(one => !one.IsWithdrawn).Select(one => one.Bidder)] : [];
         await LoadPartyNames([.. Validities.Select(one => one.Bidder), .. Hearings.Select(one => one.Bidder), .. Bidders], cancellation);
         await LoadPartyNames(Lot.Result?.Winner is { } winner ? [winner] : [], cancellation);
-        Writer = Lot.Failure is null ? null
-            : visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee ? Role.Tenderee
-            : visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
+        Writer = Lot.Failure is null ? null : PurchasingRoleOf(visitor);
         return Page();
+    }
+
+    private Role? PurchasingRoleOf(CurrentUser visitor)
+    {
+        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
+        {
+            return Role.Tenderee;
+        }
+
+        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
     }
 
     public IEnumerable<CommandForm> Forms(PageLocalizer t) =>
