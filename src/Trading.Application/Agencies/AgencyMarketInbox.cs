@@ -47,9 +47,12 @@ internal sealed class AgencyMarketInbox(SelectionTasksQuery selections, OpenAppe
                 _ => [],
             },
             IsOptional = !card.IsRequiredAt(clock.GetUtcNow()),
-            Due = card.Command == "confirm_contract" ? room.ConfirmBefore
-                : card.Command == "accept_selection" ? room.RespondBefore
-                : room.Stage is SelectionStage.Reviewing or SelectionStage.Entering ? room.Deadline : null,
+            Due = card.Command switch
+            {
+                "confirm_contract" => room.ConfirmBefore,
+                "accept_selection" => room.RespondBefore,
+                _ => room.Stage is SelectionStage.Reviewing or SelectionStage.Entering ? room.Deadline : null,
+            },
             Sentence = SelectionTaskLabels.Tasks.Sentence(card.Label),
             Button = "进入选取室",
         };

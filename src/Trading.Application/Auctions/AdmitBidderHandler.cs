@@ -12,15 +12,27 @@ namespace Trading.Application.Auctions;
 internal sealed class AdmitBidderHandler(IGrainFactory grains, IDepositRegister register)
     : ICommandHandler<AdmitBidderRequest, AdmitBidder>
 {
-    public async Task<AdmitBidder> Prepare(CommandContext context, AdmitBidderRequest request, CancellationToken cancellation)
+    public async Task<AdmitBidder> Prepare(
+        CommandContext context, AdmitBidderRequest request, CancellationToken cancellation)
     {
         var auction = await grains.GetGrain<IAuctionGrain>(context.Key).Dossier();
-        return new AdmitBidder(
-            request.Number,
-            auction?.Bidders.GetValueOrDefault(request.Number) is not { } bidder ? null
-            : bidder.Deposit is { } frozen ? frozen
-            : !AuctionRules.Open.Contains(auction.StageAt(context.ReceivedAt)) ? null
-            : await register.Freeze(auction.Id, bidder.By.Party, auction.Terms!.Deposit, cancellation));
+        if (auction?.Bidders.GetValueOrDefault(request.Number) is not { } bidder)
+        {
+            return new AdmitBidder(request.Number, null);
+        }
+
+        if (bidder.Deposit is { } frozen)
+        {
+            return new AdmitBidder(request.Number, frozen);
+        }
+
+        if (!AuctionRules.Open.Contains(auction.StageAt(context.ReceivedAt)))
+        {
+            return new AdmitBidder(request.Number, null);
+        }
+
+        var deposit = await register.Freeze(auction.Id, bidder.By.Party, auction.Terms!.Deposit, cancellation);
+        return new AdmitBidder(request.Number, deposit);
     }
 
     public async Task<CommandOutcome> Decide(CommandContext context, AdmitBidder command, Func<Task<CommandOutcome>> send)

@@ -107,14 +107,39 @@ internal sealed class LotLedgersQuery(IGrainFactory grains, IRunningTenders runn
     {
         var payers = LotDeposits.ByPayer(bonds, ledger);
         var free = Refundable(payers, ledger);
-        var dues = free.Select(payment => payers?.FirstOrDefault(bond => bond.Bidder == payment.Party)?.Due).OfType<DateOnly>().ToList();
-        return (ledger.Account is null ? LedgerPendingStep.Account
-            : !bonds.HasBiddingClosed ? LedgerPendingStep.Deadline
-            : ledger.Terms is null ? LedgerPendingStep.Statement
-            : HasUnmatched(ledger) ? LedgerPendingStep.Unmatched
-            : ledger.Batches.Any(batch => batch.Stage == BatchStage.Prepared) ? LedgerPendingStep.Release
-            : free.Count > 0 ? LedgerPendingStep.Refunds
-            : LedgerPendingStep.Nothing, dues.Count > 0 ? dues.Min() : null);
+        var dues = free.Select(payment => payers?.FirstOrDefault(bond => bond.Bidder == payment.Party)?.Due)
+            .OfType<DateOnly>().ToList();
+        return (FirstPendingStep(bonds, ledger, hasRefundable: free.Count > 0), dues.Count > 0 ? dues.Min() : null);
+    }
+
+    private static LedgerPendingStep FirstPendingStep(LotBonds bonds, LedgerView ledger, bool hasRefundable)
+    {
+        if (ledger.Account is null)
+        {
+            return LedgerPendingStep.Account;
+        }
+
+        if (!bonds.HasBiddingClosed)
+        {
+            return LedgerPendingStep.Deadline;
+        }
+
+        if (ledger.Terms is null)
+        {
+            return LedgerPendingStep.Statement;
+        }
+
+        if (HasUnmatched(ledger))
+        {
+            return LedgerPendingStep.Unmatched;
+        }
+
+        if (ledger.Batches.Any(batch => batch.Stage == BatchStage.Prepared))
+        {
+            return LedgerPendingStep.Release;
+        }
+
+        return hasRefundable ? LedgerPendingStep.Refunds : LedgerPendingStep.Nothing;
     }
 
     private static bool MayDeferRefunds(LotBonds bonds, LedgerView ledger)

@@ -27,9 +27,14 @@ internal sealed class UseDepositHandler(
             await ledgerFacts.RequireTenderee(context.Key, context.Actor);
         }
 
-        var contract = (await contracts.Read(cancellation)).OfSource(ledger.Auction ?? $"{ledger.Tender}").FirstOrDefault(one =>
-            one.SignedOn is not null && one.Basis.Winner == request.Party
-            && (ledger.Auction is null ? one.Basis.Tender == ledger.Tender && one.Basis.Lot == ledger.Lot : one.Basis.Auction == ledger.Auction));
+        var contract = (await contracts.Read(cancellation))
+            .OfSource(ledger.Auction ?? $"{ledger.Tender}")
+            .FirstOrDefault(one =>
+                one.SignedOn is not null
+                && one.Basis.Winner == request.Party
+                && (ledger.Auction is null
+                    ? one.Basis.Tender == ledger.Tender && one.Basis.Lot == ledger.Lot
+                    : one.Basis.Auction == ledger.Auction));
         if (contract is null || (request.As == DepositUse.Price && !contract.Basis.WinnerPays))
         {
             return request with { Contract = null };
@@ -39,13 +44,23 @@ internal sealed class UseDepositHandler(
         var amount = ledger.UsableOf(request.Party);
         if (ledger.Auction is { } auction)
         {
-            amount = context.Actor.Party != contract.Basis.Tenderee ? throw new RefusedException(ContractRefusal.ContractPartyOther)
-                : await register.DepositOf(auction, request.Party) is { Usable.Fen: 0 } ? Money.Zero
-                : request.As == DepositUse.Price && !contract.HasDepositCredit() ? contract.Creditable(amount)
-                : amount;
+            if (context.Actor.Party != contract.Basis.Tenderee)
+            {
+                throw new RefusedException(ContractRefusal.ContractPartyOther);
+            }
+
+            if (await register.DepositOf(auction, request.Party) is { Usable.Fen: 0 })
+            {
+                amount = Money.Zero;
+            }
+            else if (request.As == DepositUse.Price && !contract.HasDepositCredit())
+            {
+                amount = contract.Creditable(amount);
+            }
         }
 
-        if (amount > Money.Zero && (await RecordInContract(context, contract.Id, request.As, amount)).Refusal is { } refusal)
+        if (amount > Money.Zero
+            && (await RecordInContract(context, contract.Id, request.As, amount)).Refusal is { } refusal)
         {
             throw new RefusedException(refusal);
         }

@@ -57,10 +57,7 @@ internal sealed class DocumentVerifyCommand : CliCommand
 
             var digest = await Sm3.HashAsync(file, cancellation);
             var verdict = await ParserQueue.Requests.VerifySeals(file, trust, cancellation);
-            var failure = verdict.Status == SealStatus.Unreadable ? $"Not a readable PDF or OFD file: {ExplainUnreadable(path, file)}"
-                : verdict.Status != SealStatus.Intact ? verdict.Status.English()
-                : verdict.Seals.Any(seal => seal.CertificateFault is not null) ? "Seals intact, but a certificate is not accepted"
-                : authorities.Count > 0 && verdict.Seals[^1].Timestamp is not { IsTrusted: true } ? "Seals intact, but without a trusted timestamp" : null;
+            var failure = FindFailure(verdict, path, file, needsTimestamp: authorities.Count > 0);
             Print($"{path}: {failure ?? verdict.Status.English()}");
             Print($"  SM3 {digest}");
             Print(verdict);
@@ -75,6 +72,31 @@ internal sealed class DocumentVerifyCommand : CliCommand
         {
             throw new CliException(failures.Count == 1 ? $"{failures[0]}." : $"{failures.Count} files failed verification.");
         }
+    }
+
+    private static string? FindFailure(DocumentVerdict verdict, string path, Stream file, bool needsTimestamp)
+    {
+        if (verdict.Status == SealStatus.Unreadable)
+        {
+            return $"Not a readable PDF or OFD file: {ExplainUnreadable(path, file)}";
+        }
+
+        if (verdict.Status != SealStatus.Intact)
+        {
+            return verdict.Status.English();
+        }
+
+        if (verdict.Seals.Any(seal => seal.CertificateFault is not null))
+        {
+            return "Seals intact, but a certificate is not accepted";
+        }
+
+        if (needsTimestamp && verdict.Seals[^1].Timestamp is not { IsTrusted: true })
+        {
+            return "Seals intact, but without a trusted timestamp";
+        }
+
+        return null;
     }
 
     private static string ExplainUnreadable(string path, Stream file)

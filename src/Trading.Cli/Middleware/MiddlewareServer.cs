@@ -104,11 +104,11 @@ internal sealed class MiddlewareServer(IPEndPoint listen, MiddlewareKeyRing keys
             return HttpStatusCode.Forbidden;
         }
 
-        if (protocols.Contains(SubProtocol, StringComparer.Ordinal))
+        if (!protocols.Contains(SubProtocol, StringComparer.Ordinal))
         {
-            return null;
+            return HttpStatusCode.BadRequest;
         }
 
-        return HttpStatusCode.BadRequest;
+        return null;
     }
 }

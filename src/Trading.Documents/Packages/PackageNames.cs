@@ -15,8 +15,23 @@ public static class PackageNames
     public static ImmutableArray<string> Read(IReadOnlyList<string> names)
     {
         var undecoded = names.Where(IsUndecoded).ToArray();
-        var encoding = undecoded.Length == 0 ? null : IsUtf8(undecoded) ? Utf8 : undecoded.All(name => Decode(name, Gb18030) is not null) ? Gb18030 : null;
+        var encoding = DetectEncoding(undecoded);
         return [.. names.Select(name => encoding is not null && IsUndecoded(name) ? Decode(name, encoding)! : name)];
+    }
+
+    private static Encoding? DetectEncoding(string[] undecoded)
+    {
+        if (undecoded.Length == 0)
+        {
+            return null;
+        }
+
+        if (IsUtf8(undecoded))
+        {
+            return Utf8;
+        }
+
+        return undecoded.All(name => Decode(name, Gb18030) is not null) ? Gb18030 : null;
     }
 
     private static bool IsUndecoded(string name) => !Ascii.IsValid(name) && name.All(letter => letter <= 0xFF);

@@ -14,9 +14,7 @@ internal static class SesSignature
         var body = (Asn1Sequence)value[0];
         var isOlder = value.Length == 2;
         var (signer, algorithm, signature) = isOlder ? (body[5], body[6], value[1]) : (value[1], value[2], value[3]);
-        var problem = !Verifies(body, signer, algorithm, signature) ? SealStatusReason.SignatureDiffers
-            : !content.Hash(new SM3Digest()).SequenceEqual(Bytes(body[3])) ? SealStatusReason.ContentDiffers
-            : isOlder ? null : CheckSeal((Asn1Sequence)body[1], Bytes(signer));
+        var problem = FindProblem();
         var finding = new SignerCertificate(Bytes(signer)).Finding(body[2] is Asn1GeneralizedTime time ? time.ToDateTime() : stated, problem) with
         {
             Stamped = value is [_, _, _, _, Asn1TaggedObject last] && last.GetBaseObject() is DerBitString token ? (token.GetBytes(), Bytes(signature)) : null,
@@ -27,6 +25,21 @@ internal static class SesSignature
         return problem is not null && Bytes(body[3]) is { Length: Digest.Size } digest
             && finding.Certificate?.PublicKey.VerifyDigest(new Digest(digest), Bytes(signature)) == true
             ? finding.As(SealStatus.Unsupported, SealStatusReason.NotStandard) : finding;
+
+        SealStatusReason? FindProblem()
+        {
+            if (!Verifies(body, signer, algorithm, signature))
+            {
+                return SealStatusReason.SignatureDiffers;
+            }
+
+            if (!content.Hash(new SM3Digest()).SequenceEqual(Bytes(body[3])))
+            {
+                return SealStatusReason.ContentDiffers;
+            }
+
+            return isOlder ? null : CheckSeal((Asn1Sequence)body[1], Bytes(signer));
+        }
     }
 
     /// <summary>
