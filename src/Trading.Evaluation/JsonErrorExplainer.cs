@@ -61,22 +61,23 @@ internal static class JsonErrorExplainer
         {
             var name = JoinPath(path, member.Name);
             var known = info.Properties.FirstOrDefault(property => property.Name == member.Name);
-            var fault =
-                !seen.Add(member.Name) ? new MethodFault(name, "is there twice")
-                : member.Name == discriminator ? null
-                : known is null ? new MethodFault(
-                    name, $"is not known; known are {string.Join(", ", info.Properties.Select(property => property.Name))}")
-                : member.Value.ValueKind == JsonValueKind.Null
-                    ? known.IsSetNullable && (!known.PropertyType.IsValueType || Nullable.GetUnderlyingType(known.PropertyType) is not null)
-                        ? null
-                        : new MethodFault(name, "is not null; leave it out for its default")
-                : (Nullable.GetUnderlyingType(known.PropertyType) ?? known.PropertyType) == typeof(Money)
-                    && member.Name.EndsWith("_yuan", StringComparison.Ordinal)
-                    ? member.Value.ValueKind == JsonValueKind.String && Money.TryParse(member.Value.GetString(), out _)
-                        ? null
-                        : new MethodFault(name, YuanJsonConverter.Form)
-                : CheckValue(member.Value, known.PropertyType, options, name);
-            if (fault is not null)
+            if (!seen.Add(member.Name))
+            {
+                return new MethodFault(name, "is there twice");
+            }
+
+            if (member.Name == discriminator)
+            {
+                continue;
+            }
+
+            if (known is null)
+            {
+                var knownNames = string.Join(", ", info.Properties.Select(property => property.Name));
+                return new MethodFault(name, $"is not known; known are {knownNames}");
+            }
+
+            if (CheckKnownMember(member, known, options, name) is { } fault)
             {
                 return fault;
             }
@@ -86,6 +87,28 @@ internal static class JsonErrorExplainer
                 && (property.IsRequired || property.AssociatedParameter is { HasDefaultValue: false })) is { } missing
             ? new MethodFault(JoinPath(path, missing.Name), "is missing")
             : null;
+    }
+
+    private static MethodFault? CheckKnownMember(
+        JsonProperty member, JsonPropertyInfo known, JsonSerializerOptions options, string path)
+    {
+        var underlying = Nullable.GetUnderlyingType(known.PropertyType);
+        if (member.Value.ValueKind == JsonValueKind.Null)
+        {
+            var allowsNull = known.IsSetNullable && (!known.PropertyType.IsValueType || underlying is not null);
+            return allowsNull ? null : new MethodFault(path, "is not null; leave it out for its default");
+        }
+
+        var isYuan = (underlying ?? known.PropertyType) == typeof(Money)
+            && member.Name.EndsWith("_yuan", StringComparison.Ordinal);
+        if (isYuan)
+        {
+            var isAmount = member.Value.ValueKind == JsonValueKind.String
+                && Money.TryParse(member.Value.GetString(), out _);
+            return isAmount ? null : new MethodFault(path, YuanJsonConverter.Form);
+        }
+
+        return CheckValue(member.Value, known.PropertyType, options, path);
     }
 
     private static bool CanDeserialize(JsonElement value, JsonTypeInfo info)
@@ -104,7 +127,8 @@ internal static class JsonErrorExplainer
     {
         if (type.IsEnum)
         {
-            return $"is one of {string.Join(", ", Enum.GetNames(type).Select(JsonNamingPolicy.SnakeCaseLower.ConvertName))}";
+            var names = Enum.GetNames(type).Select(JsonNamingPolicy.SnakeCaseLower.ConvertName);
+            return $"is one of {string.Join(", ", names)}";
         }
 
         if (type == typeof(Rational))

@@ -188,8 +188,9 @@ internal sealed class BillBuilder(ReaderEdition edition, BillErrorList faults)
             return null;
         }
 
-        return (
-            plain.Contains("2013", StringComparison.Ordinal), plain.Contains("2024", StringComparison.Ordinal)) switch
+        var names2013 = plain.Contains("2013", StringComparison.Ordinal);
+        var names2024 = plain.Contains("2024", StringComparison.Ordinal);
+        return (names2013, names2024) switch
         {
             (true, false) => BillStandard.Gb2013,
             (false, true) => BillStandard.Gb2024,

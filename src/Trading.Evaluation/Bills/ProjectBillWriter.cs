@@ -100,13 +100,7 @@ public static class ProjectBillWriter
             FormColumn? before = null;
             foreach (var column in form.Columns)
             {
-                var isFirst = column.Group is null || before?.Group != column.Group;
-                sheet.Text(
-                    column.Group is null ? (row == 0 ? column.Heading : "")
-                    : row > 0 ? column.Heading
-                    : isFirst ? column.Group
-                    : "",
-                    BillStyle.Head);
+                sheet.Text(HeadingText(column, before, row), BillStyle.Head);
                 before = column;
             }
 
@@ -125,6 +119,22 @@ public static class ProjectBillWriter
                 sheet.Merge(TitleRows + 1, i + 1, TitleRows + 1, i + count);
             }
         }
+    }
+
+    private static string HeadingText(FormColumn column, FormColumn? before, int row)
+    {
+        if (column.Group is not { } group)
+        {
+            return row == 0 ? column.Heading : "";
+        }
+
+        if (row > 0)
+        {
+            return column.Heading;
+        }
+
+        var isFirstOfGroup = before?.Group != group;
+        return isFirstOfGroup ? group : "";
     }
 
     private static void WriteSums(WorksheetXmlWriter sheet, FormLayout form, ImmutableArray<BillSum> all)

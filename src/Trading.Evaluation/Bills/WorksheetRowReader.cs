@@ -286,11 +286,19 @@ internal sealed class WorksheetRowReader(XmlReader sheet, IReadOnlyList<string> 
         var length = _used - from;
         var content = kind.Content == CellValueKind.Number && length == 0 ? CellValueKind.Blank : kind.Content;
         var text = _texts.AsSpan(from, length);
-        var shared = content != CellValueKind.Text || length == 0 ? null
-            : kind.IsShared ? Shared(text)
-            : text.Contains('_') ? Unescaped(text.ToString())
-            : null;
+        var shared = content != CellValueKind.Text || length == 0 ? null : ResolveText(text, kind.IsShared);
         return new SheetCell(content, shared, from, shared?.Length ?? length, style, isFormula);
+    }
+
+    /// <summary>Returns the shared or unescaped string; null if the text can be used as it was read.</summary>
+    private string? ResolveText(ReadOnlySpan<char> text, bool isShared)
+    {
+        if (isShared)
+        {
+            return Shared(text);
+        }
+
+        return text.Contains('_') ? Unescaped(text.ToString()) : null;
     }
 
     private string Shared(ReadOnlySpan<char> text) =>

@@ -186,15 +186,37 @@ public sealed record ClearingPack(
     public static ClearingPack Parse(string json)
     {
         var pack = EvaluationJson.Read<ClearingPack>(json);
-        var error =
-            pack.Revision < 1 ? "its revision is not positive"
-            : pack.Parameters.Fault() is { } fault ? fault
-            : pack.Rules.GroupBy(rule => (rule.Id, rule.Case)).FirstOrDefault(same => same.Count() > 1) is { } duplicate
-                ? $"the rule {duplicate.Key.Id}/{duplicate.Key.Case} is there twice"
-            : pack.Rules.Any(rule => rule.Source.Length == 0 || rule.Zh.Length == 0 || rule.En.Length == 0)
-                ? "a rule lacks its article or a sentence"
-            : null;
-        return error is null ? pack : throw new FormatException($"The clearing pack {pack.Name} cannot be used: {error}.");
+        if (FindError(pack) is { } error)
+        {
+            throw new FormatException($"The clearing pack {pack.Name} cannot be used: {error}.");
+        }
+
+        return pack;
+    }
+
+    private static string? FindError(ClearingPack pack)
+    {
+        if (pack.Revision < 1)
+        {
+            return "its revision is not positive";
+        }
+
+        if (pack.Parameters.Fault() is { } fault)
+        {
+            return fault;
+        }
+
+        if (pack.Rules.GroupBy(rule => (rule.Id, rule.Case)).FirstOrDefault(same => same.Count() > 1) is { } duplicate)
+        {
+            return $"the rule {duplicate.Key.Id}/{duplicate.Key.Case} is there twice";
+        }
+
+        if (pack.Rules.Any(rule => rule.Source.Length == 0 || rule.Zh.Length == 0 || rule.En.Length == 0))
+        {
+            return "a rule lacks its article or a sentence";
+        }
+
+        return null;
     }
 }
 

@@ -41,11 +41,29 @@ internal static partial class BodyTextExtractor
         var unread = pages.Zip(bodies, IsUnread).ToArray();
         var withoutText = bodies.Where((body, at) => unread[at] || string.IsNullOrWhiteSpace(body)).Count();
         var legible = bodies.FindAll(PlainTextDecoder.IsLegible);
-        return legible.Count == 0 || pages.TrueForAll(page => page.Lines.TrueForAll(line => string.IsNullOrWhiteSpace(line.Text)))
-            ? UnreadReason.NoText
-            : Of(string.Join('\n', legible) + '\n', facts, isCut ? UnreadReason.TooLarge
-                : withoutText * 2 > pages.Count ? UnreadReason.MostlyImages
-                : unread.Contains(true) ? UnreadReason.PartlyImages : null);
+        var hasNoText = legible.Count == 0
+            || pages.TrueForAll(page => page.Lines.TrueForAll(line => string.IsNullOrWhiteSpace(line.Text)));
+        if (hasNoText)
+        {
+            return UnreadReason.NoText;
+        }
+
+        return Of(string.Join('\n', legible) + '\n', facts, FindGap());
+
+        UnreadReason? FindGap()
+        {
+            if (isCut)
+            {
+                return UnreadReason.TooLarge;
+            }
+
+            if (withoutText * 2 > pages.Count)
+            {
+                return UnreadReason.MostlyImages;
+            }
+
+            return unread.Contains(true) ? UnreadReason.PartlyImages : null;
+        }
     }
 
     public static PaperReading Of(string text, ImmutableArray<PackageFact> facts, UnreadReason? gap = null) =>

@@ -128,13 +128,25 @@ internal static partial class OfficeMetadataCleaner
         var isExternal = from.GetAttribute("TargetMode") == "External";
         while (from.MoveToNextAttribute())
         {
-            to.WriteAttributeString(
-                from.Prefix, from.LocalName, from.NamespaceURI,
-                IsIdentifying(element, from.LocalName) ? "Author" : isExternal && from.LocalName == "Target" ? "about:blank"
-                : from.Prefix == "xmlns" ? from.Value : labels.Clean(element, from.LocalName, from.Value));
+            to.WriteAttributeString(from.Prefix, from.LocalName, from.NamespaceURI, CleanedValue());
         }
 
         from.MoveToElement();
+
+        string CleanedValue()
+        {
+            if (IsIdentifying(element, from.LocalName))
+            {
+                return "Author";
+            }
+
+            if (isExternal && from.LocalName == "Target")
+            {
+                return "about:blank";
+            }
+
+            return from.Prefix == "xmlns" ? from.Value : labels.Clean(element, from.LocalName, from.Value);
+        }
     }
 
     /// <summary>Whether an attribute identifies a person, an account or a folder.</summary>

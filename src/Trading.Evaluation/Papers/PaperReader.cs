@@ -90,12 +90,14 @@ public static class PaperReader
         Span<byte> start = stackalloc byte[1024];
         paper.Position = 0;
         start = start[..paper.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];
-        if (start is [(byte)'P', (byte)'K', 3, 4, ..])
+        var isZip = start is [(byte)'P', (byte)'K', 3, 4, ..];
+        if (isZip)
         {
             return ReadPackage(paper, visibleOnly);
         }
 
-        if (start.IndexOf("%PDF-"u8) >= 0)
+        var isPdf = start.IndexOf("%PDF-"u8) >= 0;
+        if (isPdf)
         {
             if (visibleOnly)
             {

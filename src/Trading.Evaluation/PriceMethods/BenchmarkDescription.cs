@@ -113,13 +113,30 @@ internal static class BenchmarkDescription
 
     private static MethodSentence Equation(BenchmarkMethod method)
     {
-        var (weight, rest) = (method.CeilingWeight, Rational.One - method.CeilingWeight);
-        var (zh, en, isSum) = method.Abc is not null ? ("合成价", "composite", false)
-            : !method.CeilingWeights.IsDefaultOrEmpty ? ("最高投标限价 × 权重 + 平均值 ×（1 − 权重）", "ceiling × weight + mean × (1 − weight)", true)
-            : weight.Sign > 0 ? ($"最高投标限价 × {weight} + 平均值 × {rest}", $"ceiling × {weight} + mean × {rest}", true)
-            : ("平均值", "mean", false);
+        var (zh, en, isSum) = ComposedTerm(method);
         return method.Coefficients is [{ Sign: 0 }] ? new($"基准价 = {zh}。", $"Benchmark = {en}.")
             : new($"基准价 = {(isSum ? $"[{zh}]" : zh)} ×（1 − 下浮系数）。", $"Benchmark = {(isSum ? $"[{en}]" : en)} × (1 − coefficient).");
+    }
+
+    private static (string Zh, string En, bool IsSum) ComposedTerm(BenchmarkMethod method)
+    {
+        var (weight, rest) = (method.CeilingWeight, Rational.One - method.CeilingWeight);
+        if (method.Abc is not null)
+        {
+            return ("合成价", "composite", false);
+        }
+
+        if (!method.CeilingWeights.IsDefaultOrEmpty)
+        {
+            return ("最高投标限价 × 权重 + 平均值 ×（1 − 权重）", "ceiling × weight + mean × (1 − weight)", true);
+        }
+
+        if (weight.Sign > 0)
+        {
+            return ($"最高投标限价 × {weight} + 平均值 × {rest}", $"ceiling × {weight} + mean × {rest}", true);
+        }
+
+        return ("平均值", "mean", false);
     }
 
     private static IEnumerable<MethodSentence> Deviation(BenchmarkMethod method, CompiledFormula? formula)

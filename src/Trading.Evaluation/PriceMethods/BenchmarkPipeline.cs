@@ -23,10 +23,7 @@ internal static class BenchmarkPipeline
         var values = DrawnValues(method.Formula?.Draws ?? [], draw);
         var order = method.Formula?.DrawsBidders == true ? DrawnOrder(BidderIds(kept), draw) : default;
         var evaluator = method.Formula is null || kept.IsEmpty ? null : new FormulaEvaluator(method, kept, ceiling, draw);
-        var composed = mean is not { } m ? null
-            : evaluator is not null ? evaluator.Benchmark
-            : method.Abc is { } abc ? Compose(abc, kept, drawn, ceiling!.Value)
-            : Compose(draw.CeilingWeight ?? method.CeilingWeight, m, ceiling);
+        var composed = ComposeBeforeCoefficient();
         Rational? benchmark = composed is { } c
             ? Rounded(c * (Rational.One - draw.Coefficient), method.BenchmarkDecimals)
             : null;
@@ -40,6 +37,26 @@ internal static class BenchmarkPipeline
             Values = values.IsEmpty ? default : values,
             Order = order,
         };
+
+        Rational? ComposeBeforeCoefficient()
+        {
+            if (mean is not { } m)
+            {
+                return null;
+            }
+
+            if (evaluator is not null)
+            {
+                return evaluator.Benchmark;
+            }
+
+            if (method.Abc is { } abc)
+            {
+                return Compose(abc, kept, drawn, ceiling!.Value);
+            }
+
+            return Compose(draw.CeilingWeight ?? method.CeilingWeight, m, ceiling);
+        }
     }
 
     /// <summary>
@@ -172,11 +189,7 @@ internal static class BenchmarkPipeline
     private static BenchmarkScore Score(
         BenchmarkMethod method, BenchmarkBid bid, Money? ceiling, Rational? benchmark, FormulaEvaluator? evaluator)
     {
-        var standing =
-            bid.Price is null ? BidStanding.NoPrice
-            : !bid.Conforming ? BidStanding.NotConforming
-            : IsAbove(bid, ceiling) ? BidStanding.AboveCeiling
-            : BidStanding.Scored;
+        var standing = StandingOf(bid, ceiling);
         if (standing != BidStanding.Scored || benchmark is not { } b)
         {
             return new BenchmarkScore(bid.Bidder, standing, bid.Price);
@@ -192,6 +205,21 @@ internal static class BenchmarkPipeline
         var bounded = Rational.Min(Rational.Max(points, method.Floor), method.Cap ?? method.FullScore);
         return new BenchmarkScore(
             bid.Bidder, standing, bid.Price, deviation, points, bounded.HalfUp(method.ScoreDecimals));
+    }
+
+    private static BidStanding StandingOf(BenchmarkBid bid, Money? ceiling)
+    {
+        if (bid.Price is null)
+        {
+            return BidStanding.NoPrice;
+        }
+
+        if (!bid.Conforming)
+        {
+            return BidStanding.NotConforming;
+        }
+
+        return IsAbove(bid, ceiling) ? BidStanding.AboveCeiling : BidStanding.Scored;
     }
 
     private static Rational Deviation(BenchmarkMethod method, Rational exact) =>

@@ -86,23 +86,62 @@ internal static class BenchmarkValidation
             var band = bands[i];
             var name = string.Create(CultureInfo.InvariantCulture, $"trimming[{i}]");
             var next = i + 1 < bands.Length ? bands[i + 1].From : BenchmarkMethod.MaxBids + 1;
-            var fault =
-                band.From is < 1 or > BenchmarkMethod.MaxBids ? $"from lies from 1 to {BenchmarkMethod.MaxBids}"
-                : next <= band.From ? "from rises from band to band"
-                : band.HighCount is < 0 or > BenchmarkMethod.MaxBids ? "high_count is not negative"
-                : band.LowCount is < 0 or > BenchmarkMethod.MaxBids ? "low_count is not negative"
-                : !IsShare(band.HighShare) ? "high_share lies from 0 to 1"
-                : !IsShare(band.LowShare) ? "low_share lies from 0 to 1"
-                : !Enum.IsDefined(band.Rounding) ? "rounding is floor, half_up or ceiling"
-                : band.LowestKept is < 1 or > BenchmarkMethod.MaxBids ? "lowest_kept is positive"
-                : Enumerable.Range(band.From, Math.Max(next - band.From, 0)).Any(n => band.High(n) + band.Low(n) >= n)
-                    ? "drops every bid of some population"
-                : null;
-            if (fault is not null)
+            if (FindBandError(band, next) is { } fault)
             {
                 yield return new MethodFault(name, fault);
             }
         }
+    }
+
+    /// <param name="next">The number of bids from which the next band applies.</param>
+    private static string? FindBandError(TrimBand band, int next)
+    {
+        if (band.From is < 1 or > BenchmarkMethod.MaxBids)
+        {
+            return $"from lies from 1 to {BenchmarkMethod.MaxBids}";
+        }
+
+        if (next <= band.From)
+        {
+            return "from rises from band to band";
+        }
+
+        if (band.HighCount is < 0 or > BenchmarkMethod.MaxBids)
+        {
+            return "high_count is not negative";
+        }
+
+        if (band.LowCount is < 0 or > BenchmarkMethod.MaxBids)
+        {
+            return "low_count is not negative";
+        }
+
+        if (!IsShare(band.HighShare))
+        {
+            return "high_share lies from 0 to 1";
+        }
+
+        if (!IsShare(band.LowShare))
+        {
+            return "low_share lies from 0 to 1";
+        }
+
+        if (!Enum.IsDefined(band.Rounding))
+        {
+            return "rounding is floor, half_up or ceiling";
+        }
+
+        if (band.LowestKept is < 1 or > BenchmarkMethod.MaxBids)
+        {
+            return "lowest_kept is positive";
+        }
+
+        if (Enumerable.Range(band.From, Math.Max(next - band.From, 0)).Any(n => band.High(n) + band.Low(n) >= n))
+        {
+            return "drops every bid of some population";
+        }
+
+        return null;
     }
 
     private static IEnumerable<MethodFault> ValidateSample(ImmutableArray<SampleBand> bands) => bands.IsDefault ? [] : MethodFault.Check(

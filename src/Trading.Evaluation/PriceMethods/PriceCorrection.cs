@@ -113,8 +113,8 @@ public sealed record StatedPrice
             return new MethodFault("lines", "have a positive quantity and no negative price");
         }
 
-        if (Rational.Sum(Lines.Select(line => Rational.Max(line.Exact, line.Amount.InYuan)))
-            > new Rational(Money.MaxFen, 100))
+        var highestTotal = Rational.Sum(Lines.Select(line => Rational.Max(line.Exact, line.Amount.InYuan)));
+        if (highestTotal > new Rational(Money.MaxFen, 100))
         {
             return new MethodFault("lines", "sum to more than any amount here");
         }

@@ -203,11 +203,24 @@ public abstract record EvaluationMethod
         var (price, steps) = (corrected?.Price ?? bid.Price, corrected?.Steps ?? []);
         var isNothing = price is { Fen: <= 0 };
         var isRejected = isNothing || (!steps.IsEmpty && (Mismatch == Mismatch.Reject || bid.Stated!.Confirmed == false));
-        var standing =
-            !bid.Conforming || bid.RejectedLate || isRejected ? BidStanding.NotConforming
-            : price is null ? BidStanding.NoPrice
-            : price > input.Ceiling || ScoredParts.Any(part => part.PriceIn(bid.Parts) > part.PriceIn(input.CeilingParts)) ? BidStanding.AboveCeiling
-            : BidStanding.Scored;
+        var standing = StandingOf(bid, price, isRejected, input);
         return new BidResult(bid.Bidder, standing, isNothing ? bid.Price : price, null, steps);
+    }
+
+    private BidStanding StandingOf(MethodBid bid, Money? price, bool isRejected, MethodBids input)
+    {
+        if (!bid.Conforming || bid.RejectedLate || isRejected)
+        {
+            return BidStanding.NotConforming;
+        }
+
+        if (price is null)
+        {
+            return BidStanding.NoPrice;
+        }
+
+        var isAboveCeiling = price > input.Ceiling
+            || ScoredParts.Any(part => part.PriceIn(bid.Parts) > part.PriceIn(input.CeilingParts));
+        return isAboveCeiling ? BidStanding.AboveCeiling : BidStanding.Scored;
     }
 }

@@ -137,16 +137,27 @@ internal static class LowPriceReview
                 : facts[bid.Bidder].Parts.FirstOrDefault(part => part.Part == limit.Part)?.Price.InYuan;
 
             Rational[] known = [.. scored.Select(Part).OfType<Rational>()];
-            var reference = cost!.Reference == CostReference.Mean
-                ? known.Length > 0 ? Rational.Mean(known) : (Rational?)null
-                : limit.Part == CostLimit.Total ? input.Ceiling?.InYuan
-                : input.CeilingParts.FirstOrDefault(part => part.Part == limit.Part)?.Price.InYuan;
-            if (reference is { } compared)
+            if (ReferencePrice(cost!, limit, known, input) is { } compared)
             {
                 yield return CreateLimit(
                     $"cost_of_{limit.Part}", $"对比价（{limit.Part}）", $"the reference of {limit.Part}", compared, limit.Share, Part);
             }
         }
+    }
+
+    private static Rational? ReferencePrice(CostReview cost, CostLimit limit, Rational[] known, MethodBids input)
+    {
+        if (cost.Reference == CostReference.Mean)
+        {
+            return known.Length > 0 ? Rational.Mean(known) : (Rational?)null;
+        }
+
+        if (limit.Part == CostLimit.Total)
+        {
+            return input.Ceiling?.InYuan;
+        }
+
+        return input.CeilingParts.FirstOrDefault(part => part.Part == limit.Part)?.Price.InYuan;
     }
 
     private static Limit CreateLimit(

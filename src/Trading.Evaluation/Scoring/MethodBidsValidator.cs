@@ -27,24 +27,58 @@ internal static class MethodBidsValidator
         var seen = new HashSet<string>();
         for (var i = 0; i < input.Bids.Length; i++)
         {
-            var bid = input.Bids[i];
-            (string? Name, string Reason) fault =
-                bid.Bidder.Length is 0 or > 64 ? ("bidder", "has 1 to 64 characters")
-                : !seen.Add(bid.Bidder) ? ("bidder", $"{bid.Bidder} is there twice")
-                : bid.Price is { Fen: <= 0 } ? ("price_yuan", $"is positive; {bid.Bidder} has {bid.Price}")
-                : bid.Price is null && bid.Stated is not null ? ("stated", $"{bid.Bidder} has no price_yuan to correct")
-                : bid.Stated?.Fault() is { } stated ? ($"stated.{stated.Parameter}", stated.Reason)
-                : bid.Parts.Any(part => part.Price.Fen < 0) ? ("parts", "no part is negative")
-                : bid.Parts.DistinctBy(part => part.Part).Count() != bid.Parts.Length ? ("parts", "each part is there once")
-                : bid.Deviations.DistinctBy(one => one.Deviation).Count() != bid.Deviations.Length
-                    ? ("deviations", "each deviation is there once")
-                : (null, "");
-            if (fault.Name is { } name)
+            if (FindBidError(input.Bids[i], seen) is { } fault)
             {
                 yield return new MethodFault(
-                    string.Create(CultureInfo.InvariantCulture, $"bids[{i}].{name}"), fault.Reason);
+                    string.Create(CultureInfo.InvariantCulture, $"bids[{i}].{fault.Parameter}"), fault.Reason);
             }
         }
+    }
+
+    /// <param name="seen">The bidders of the earlier bids. This bid's bidder is added.</param>
+    private static MethodFault? FindBidError(MethodBid bid, HashSet<string> seen)
+    {
+        if (bid.Bidder.Length is 0 or > 64)
+        {
+            return new MethodFault("bidder", "has 1 to 64 characters");
+        }
+
+        if (!seen.Add(bid.Bidder))
+        {
+            return new MethodFault("bidder", $"{bid.Bidder} is there twice");
+        }
+
+        if (bid.Price is { Fen: <= 0 })
+        {
+            return new MethodFault("price_yuan", $"is positive; {bid.Bidder} has {bid.Price}");
+        }
+
+        if (bid.Price is null && bid.Stated is not null)
+        {
+            return new MethodFault("stated", $"{bid.Bidder} has no price_yuan to correct");
+        }
+
+        if (bid.Stated?.Fault() is { } stated)
+        {
+            return new MethodFault($"stated.{stated.Parameter}", stated.Reason);
+        }
+
+        if (bid.Parts.Any(part => part.Price.Fen < 0))
+        {
+            return new MethodFault("parts", "no part is negative");
+        }
+
+        if (bid.Parts.DistinctBy(part => part.Part).Count() != bid.Parts.Length)
+        {
+            return new MethodFault("parts", "each part is there once");
+        }
+
+        if (bid.Deviations.DistinctBy(one => one.Deviation).Count() != bid.Deviations.Length)
+        {
+            return new MethodFault("deviations", "each deviation is there once");
+        }
+
+        return null;
     }
 
     private static bool AreValid(IReadOnlyCollection<MethodFigure> figures, HashSet<string> bidders) =>

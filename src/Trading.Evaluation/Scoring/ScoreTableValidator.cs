@@ -52,7 +52,8 @@ public static class ScoreTableValidator
         return null;
     }
 
-    private static MethodSentence? ValidateId(string id, string? parent, HashSet<string> seen, Dictionary<string, ScoreSection> sections)
+    private static MethodSentence? ValidateId(
+        string id, string? parent, HashSet<string> seen, Dictionary<string, ScoreSection> sections)
     {
         if (id.Length is 0 or > 64)
         {
@@ -122,7 +123,7 @@ public static class ScoreTableValidator
             return fault;
         }
 
-        if (item.Maximum.Sign < 0 || item.Maximum.Sign == 0 && item.Lowest() >= 0)
+        if (item.Maximum.Sign < 0 || (item.Maximum.Sign == 0 && item.Lowest() >= 0))
         {
             return new("分值须大于 0；只扣分的评分项填 0", "maximum is positive, or 0 for an item that only deducts");
         }
@@ -235,9 +236,11 @@ public static class ScoreTableValidator
                 $"rank_points lists 1 to {MaxChoices} points that start above 0, and neither rise nor are negative");
         }
 
-        if ((section.RankPoints is not null && method is { DropScope: DropScope.PerBidder, DropFrom: not null })
-            || ((section.RankPoints is not null || section.DropFrom is not null)
-                && row.Flatten().Skip(1).Any(one => one.Section?.RankPoints is not null)))
+        var ranksInsideTrimmedTotal = section.RankPoints is not null
+            && method is { DropScope: DropScope.PerBidder, DropFrom: not null };
+        var ranksOrTrims = section.RankPoints is not null || section.DropFrom is not null;
+        if (ranksInsideTrimmedTotal
+            || (ranksOrTrims && row.Flatten().Skip(1).Any(one => one.Section?.RankPoints is not null)))
         {
             return new(
                 "按名次得分的分组之外，不能再按名次得分或者按合计分去掉最高最低分",

@@ -118,15 +118,33 @@ public sealed record PackageFacts(string Bidder, ImmutableArray<PackageFact> Fac
     public static ImmutableArray<PackageFacts> ParseAll(string json)
     {
         var all = EvaluationJson.Read<ImmutableArray<PackageFacts>>(json, MaxText);
-        var error =
-            all.GroupBy(one => one.Bidder, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } duplicate
-                ? $"the bidder {duplicate.Key} is there twice"
-            : all.FirstOrDefault(one => one.Facts.IsDefault || one.Facts.Length > MaxFacts) is { } oversized
-                ? $"the bidder {oversized.Bidder} has no list of at most {MaxFacts} facts"
-            : all.SelectMany(one => one.Facts).FirstOrDefault(IsInvalid) is { } fact
-                ? $"a fact {EvaluationJson.EnumName(fact.Kind)} has no value of 1 to {MaxLength} characters, or no time"
-            : null;
-        return error is null ? all : throw new FormatException($"The facts cannot be used: {error}.");
+        if (FindError(all) is { } error)
+        {
+            throw new FormatException($"The facts cannot be used: {error}.");
+        }
+
+        return all;
+    }
+
+    private static string? FindError(ImmutableArray<PackageFacts> all)
+    {
+        var byBidder = all.GroupBy(one => one.Bidder, StringComparer.Ordinal);
+        if (byBidder.FirstOrDefault(same => same.Count() > 1) is { } duplicate)
+        {
+            return $"the bidder {duplicate.Key} is there twice";
+        }
+
+        if (all.FirstOrDefault(one => one.Facts.IsDefault || one.Facts.Length > MaxFacts) is { } oversized)
+        {
+            return $"the bidder {oversized.Bidder} has no list of at most {MaxFacts} facts";
+        }
+
+        if (all.SelectMany(one => one.Facts).FirstOrDefault(IsInvalid) is { } fact)
+        {
+            return $"a fact {EvaluationJson.EnumName(fact.Kind)} has no value of 1 to {MaxLength} characters, or no time";
+        }
+
+        return null;
     }
 
     /// <summary>

@@ -84,12 +84,14 @@ internal sealed class SharedMetadataDetector(
             return "common_material";
         }
 
-        if (kind is FactKind.Image or FactKind.Camera && brands.HaveSameBrand(same.Select(one => one.Bidder)))
+        var concernsPictures = kind is FactKind.Image or FactKind.Camera;
+        if (concernsPictures && brands.HaveSameBrand(same.Select(one => one.Bidder)))
         {
             return OfferedBrands.Case;
         }
 
-        if (kind == FactKind.Controller && indicators.IsBidder(same[0].Fact.Value))
+        var isControlledByBidder = kind == FactKind.Controller && indicators.IsBidder(same[0].Fact.Value);
+        if (isControlledByBidder)
         {
             return "holding";
         }

@@ -78,8 +78,8 @@ public sealed record SimilarityLimits(
     /// <summary>Returns the first validation error, or null.</summary>
     internal string? Fault()
     {
-        if (new[] { SamePriceShare, RatioShare, Similar, Alike, CompanionShare }
-            .Any(share => share.Sign <= 0 || share > 1))
+        var shares = new[] { SamePriceShare, RatioShare, Similar, Alike, CompanionShare };
+        if (shares.Any(share => share.Sign <= 0 || share > 1))
         {
             return "a share of the similarity lies above 0 and up to 1";
         }
@@ -89,7 +89,8 @@ public sealed record SimilarityLimits(
             return "a number of the similarity is negative";
         }
 
-        if (new[] { HardwareFrom, SamePriceFrom, SameErrorsFrom, RatioFrom, CompanionFrom }.Any(from => from < 1))
+        var thresholds = new[] { HardwareFrom, SamePriceFrom, SameErrorsFrom, RatioFrom, CompanionFrom };
+        if (thresholds.Any(from => from < 1))
         {
             return "a number from which on something counts is at least 1";
         }

@@ -66,10 +66,24 @@ internal sealed class TextSimilarity
             var isSubstantive = HasEnoughText(new OriginalBidText(file.Text, _known));
             if (isSubstantive || !file.IsFullyRead)
             {
-                var @case = copies.Any(one => one.File.IsCommon) ? "common_material"
-                    : !isSubstantive ? "identical_unread" : brands.HaveSameBrand(bidders) ? OfferedBrands.Case : "identical_file";
+                var @case = CaseOfCopies(bidders, isCommon: copies.Any(one => one.File.IsCommon), isSubstantive);
                 indicators.Add(Rule, @case, bidders, evidence: [string.Join(" = ", copies.Select(one => one.File.Name).Distinct().Take(3))]);
             }
+        }
+
+        string CaseOfCopies(IEnumerable<int> bidders, bool isCommon, bool isSubstantive)
+        {
+            if (isCommon)
+            {
+                return "common_material";
+            }
+
+            if (!isSubstantive)
+            {
+                return "identical_unread";
+            }
+
+            return brands.HaveSameBrand(bidders) ? OfferedBrands.Case : "identical_file";
         }
     }
 
@@ -90,12 +104,25 @@ internal sealed class TextSimilarity
             {
                 if (result is var (found, share))
                 {
-                    var @case = found == "alike" ? found
-                        : indicators.AllowsForChance && brands.HaveSameBrand([one, other]) ? OfferedBrands.Case
-                        : lacksTenderText ? "tender_unread" : found;
+                    var @case = CaseOfPair(found, one, other);
                     indicators.AddPair(Rule, @case, one, other, (found == "alike" ? _limits.Alike : _limits.Similar).ToString(), share.HalfUp(4).ToString());
                 }
             }
+        }
+
+        string CaseOfPair(string found, int one, int other)
+        {
+            if (found == "alike")
+            {
+                return found;
+            }
+
+            if (indicators.AllowsForChance && brands.HaveSameBrand([one, other]))
+            {
+                return OfferedBrands.Case;
+            }
+
+            return lacksTenderText ? "tender_unread" : found;
         }
     }
 

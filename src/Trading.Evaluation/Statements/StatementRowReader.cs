@@ -79,9 +79,14 @@ internal sealed partial class StatementRowReader(
                 return DirectionOf(Cell(Side).Text);
             }
 
-            if ((OwnAccount ?? titleAccount) is { } own && (own == Digits(PayeeNumber)) != (own == Digits(PayerNumber)))
+            if ((OwnAccount ?? titleAccount) is { } own)
             {
-                return own == Digits(PayeeNumber);
+                var isPayee = own == Digits(PayeeNumber);
+                var isPayer = own == Digits(PayerNumber);
+                if (isPayee != isPayer)
+                {
+                    return isPayee;
+                }
             }
 
             return layout.Unread.Where(at => row[at].Text.Length == 2)
@@ -203,12 +208,13 @@ internal sealed partial class StatementRowReader(
             return null;
         }
 
-        if (decimal.Round(value, 2) == value)
+        var isWholeFen = decimal.Round(value, 2) == value;
+        if (!isWholeFen)
         {
-            return new Money((long)(value * 100));
+            throw Error(StatementFault.AmountWrong, field);
         }
 
-        throw Error(StatementFault.AmountWrong, field);
+        return new Money((long)(value * 100));
     }
 
     /// <summary>Returns the field's first filled column, else its first column, else -1.</summary>
