@@ -42,9 +42,14 @@ public sealed record Agency(PartyId Party, string Name, ImmutableArray<AgencyOff
             return "introduction";
         }
 
-        if (Offers.IsDefaultOrEmpty
-            || Offers.Any(offer => offer is null)
-            || Offers.Select(offer => offer.Service).Distinct(StringComparer.Ordinal).Count() < Offers.Length)
+        if (Offers.IsDefaultOrEmpty || Offers.Any(offer => offer is null))
+        {
+            return "offers";
+        }
+
+        var repeatsService =
+            Offers.Select(offer => offer.Service).Distinct(StringComparer.Ordinal).Count() < Offers.Length;
+        if (repeatsService)
         {
             return "offers";
         }

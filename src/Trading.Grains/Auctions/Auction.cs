@@ -231,12 +231,8 @@ public sealed record Auction(AuctionId Id)
                 return AuctionStage.Defaulted;
             }
 
-            if (Letter.Count == 2)
-            {
-                return AuctionStage.Confirmed;
-            }
-
-            return AuctionStage.Sold;
+            var isSignedByBothParties = Letter.Count == 2;
+            return isSignedByBothParties ? AuctionStage.Confirmed : AuctionStage.Sold;
         }
 
         if (IsPausedAt(now))
@@ -269,11 +265,17 @@ public sealed record Auction(AuctionId Id)
             return AuctionStage.Asking;
         }
 
-        if ((IsAtCeiling ? AtCeiling(now)
-            : HasTimedAuction && now < moments.End ? AuctionStage.Bidding
-            : AuctionStage.Ended) is not AuctionStage.Ended and var stage)
+        if (IsAtCeiling)
         {
-            return stage;
+            var stage = AtCeiling(now);
+            if (stage != AuctionStage.Ended)
+            {
+                return stage;
+            }
+        }
+        else if (HasTimedAuction && now < moments.End)
+        {
+            return AuctionStage.Bidding;
         }
 
         if (Sealed.AreClosed)
@@ -366,7 +368,8 @@ public sealed record Auction(AuctionId Id)
 
     private AuctionStage AtCeiling(DateTimeOffset now)
     {
-        if (Contenders.Count < 2 || Lot is not null)
+        var isContestOver = Contenders.Count < 2 || Lot is not null;
+        if (isContestOver)
         {
             return AuctionStage.Ended;
         }

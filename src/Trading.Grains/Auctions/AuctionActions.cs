@@ -54,18 +54,27 @@ public sealed record AuctionActions(
     {
         if (AuctionKeyShareHolders.Roles.Contains(actor.Role))
         {
-            return auction.StageAt(now) != AuctionStage.Reserve
-                || auction.Stop is not null
-                || auction.Sealed.Halves.ContainsKey(AuctionKeyShareHolders.Roles.IndexOf(actor.Role) + 1)
-                ? null
-                : new AuctionActions(
-                    null, false, null, false, false, false, "release_prices", null, [.. auction.Sealed.All.Values.Select(price => price.Header)]);
+            var awaitsKeyShares = auction.StageAt(now) == AuctionStage.Reserve
+                && auction.Stop is null
+                && !auction.Sealed.Halves.ContainsKey(AuctionKeyShareHolders.Roles.IndexOf(actor.Role) + 1);
+            if (!awaitsKeyShares)
+            {
+                return null;
+            }
+
+            return new AuctionActions(
+                null, false, null, false, false, false, "release_prices", null,
+                [.. auction.Sealed.All.Values.Select(price => price.Header)]);
         }
 
         if (AuctioneerRules.SignsForFirm(auction, actor))
         {
-            return auction.FirmSignature is null && !auction.AwaitsReview && auction.StageAt(now) is AuctionStage.Sold or AuctionStage.Confirmed
-                ? new AuctionActions(null, false, null, false, false, false, "sign_letter", auction.Deal!.ToText()) : null;
+            var awaitsFirmSignature = auction.FirmSignature is null
+                && !auction.AwaitsReview
+                && auction.StageAt(now) is AuctionStage.Sold or AuctionStage.Confirmed;
+            return awaitsFirmSignature
+                ? new AuctionActions(null, false, null, false, false, false, "sign_letter", auction.Deal!.ToText())
+                : null;
         }
 
         var bidder = actor.Role == Role.Bidder ? auction.BidderOf(actor.Party) : null;
@@ -76,23 +85,57 @@ public sealed record AuctionActions(
         }
 
         var isContender = bidder is not null && auction.Contends(bidder.Number);
-        var canSign = auction.StageAt(now) == AuctionStage.Sold && !auction.AwaitsReview && !auction.Letter.ContainsKey(actor.Party)
+        var stage = auction.StageAt(now);
+        var canSign = stage == AuctionStage.Sold && !auction.AwaitsReview && !auction.Letter.ContainsKey(actor.Party)
             && (isSeller || auction.Deal!.Buyer == actor.Party.Value);
         return new AuctionActions(
-            bidder?.Number, bidder?.IsAdmitted == true, bidder?.TurnedAway, bidder is not null && auction.Top?.Number == bidder.Number,
+            bidder?.Number,
+            bidder?.IsAdmitted == true,
+            bidder?.TurnedAway,
+            bidder is not null && auction.Top?.Number == bidder.Number,
             bidder is not null && auction.GoingOn.Contains(bidder.Number),
             auction.HasPriority(actor.Party),
-            canSign ? "sign_letter"
-                : isSeller
-                    && terms.HasReserve
-                    && auction.Sealed.Reserve is null
-                    && auction.StageAt(now) is AuctionStage.Announced or AuctionStage.Listing
-                    ? "seal_reserve"
-                : bidder is not { IsAdmitted: true } ? null : auction.StageAt(now) switch
+            AvailableCommand(),
+            canSign ? auction.Deal!.ToText() : null,
+            End: bidder is { IsAdmitted: true } && AuctionRules.Over.Contains(stage)
+                && !(auction.EndsSeen.TryGetValue(bidder.Number, out var seen) && seen == auction.Top?.Height)
+                ? auction.EndFor(bidder.Number)?.ToText()
+                : null,
+            Terms: isSeller && AuctionRules.Open.Contains(stage) && !auction.Consents.ContainsKey(actor.Party)
+                ? terms.ToDigest()
+                : null)
+        {
+            ProposedTerms = isSeller && AmendmentRules.AwaitingSeller(auction, now) is not null
+                ? auction.ProposedAmendment!.Terms : null,
+        };
+
+        string? AvailableCommand()
+        {
+            if (canSign)
+            {
+                return "sign_letter";
+            }
+
+            var canSealReserve = isSeller
+                && terms.HasReserve
+                && auction.Sealed.Reserve is null
+                && stage is AuctionStage.Announced or AuctionStage.Listing;
+            if (canSealReserve)
+            {
+                return "seal_reserve";
+            }
+
+            if (bidder is not { IsAdmitted: true })
+            {
+                return null;
+            }
+
+            return stage switch
             {
                 AuctionStage.Listing => "make_offer",
                 AuctionStage.Bidding or AuctionStage.Quantity when isContender => "make_offer",
-                AuctionStage.FinalOffer when isContender && !auction.Sealed.Offers.ContainsKey(bidder.Number) => "seal_final_offer",
+                AuctionStage.FinalOffer when isContender && !auction.Sealed.Offers.ContainsKey(bidder.Number) =>
+                    "seal_final_offer",
                 AuctionStage.Asking
                     when !isContender
                         && (bidder.HasOffered
@@ -101,15 +144,8 @@ public sealed record AuctionActions(
                             || auction.IsAtCeiling) =>
                     "go_on",
                 _ => null,
-            },
-            canSign ? auction.Deal!.ToText() : null,
-            End: bidder is { IsAdmitted: true } && AuctionRules.Over.Contains(auction.StageAt(now))
-                && !(auction.EndsSeen.TryGetValue(bidder.Number, out var seen) && seen == auction.Top?.Height) ? auction.EndFor(bidder.Number)?.ToText() : null,
-            Terms: isSeller && AuctionRules.Open.Contains(auction.StageAt(now)) && !auction.Consents.ContainsKey(actor.Party) ? terms.ToDigest() : null)
-        {
-            ProposedTerms = isSeller && AmendmentRules.AwaitingSeller(auction, now) is not null
-                ? auction.ProposedAmendment!.Terms : null,
-        };
+            };
+        }
     }
 
     internal static DrawActions? OfLottery(Auction auction, Actor actor, DateTimeOffset now)

@@ -70,7 +70,9 @@ public static class AuctionResultCalculator
 
         // If no other bidder goes on to compete, the leading bidder wins, even when the price has reached the ceiling.
         // Its offer is binding (拍卖法 第三十六条).
-        var isUncontested = auction.RulesAtAnnouncement.HasStandingOffers ? contenders.IsEmpty : top.IsOfListing && contenders.Count < 2;
+        var isUncontested = auction.RulesAtAnnouncement.HasStandingOffers
+            ? contenders.IsEmpty
+            : top.IsOfListing && contenders.Count < 2;
         if (!auction.IsAtCeiling || isUncontested)
         {
             return (top.Number, top.Price);

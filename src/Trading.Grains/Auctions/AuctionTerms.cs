@@ -175,21 +175,32 @@ public sealed record AuctionTerms(
             return times;
         }
 
-        if (ListingEnd.AddSeconds(-Times.QuietSeconds) <= ListingStart)
+        var quietStart = ListingEnd.AddSeconds(-Times.QuietSeconds);
+        if (quietStart <= ListingStart)
         {
             return "listing_end";
         }
 
-        if (Priority.IsDefault || Priority.Length > ListLimit || Priority.Distinct().Count() != Priority.Length
-            // A right of first refusal cannot be combined with a price ceiling. Once the ceiling is reached there is no
-            // leading price to match, and a lottery would bypass the right.
-            || !Priority.IsEmpty && (Ladder.Ceiling is not null || IsReverse))
+        if (Priority.IsDefault || Priority.Length > ListLimit || Priority.Distinct().Count() != Priority.Length)
         {
             return "priority";
         }
 
-        if (Keepers is null != !(HasReserve || Ladder.HasFinalOffers)
-            || Keepers is { } keepers && !AuctionKeyShareHolders.AreValidHolders(keepers))
+        // A right of first refusal cannot be combined with a price ceiling. Once the ceiling is reached there is no
+        // leading price to match, and a lottery would bypass the right.
+        if (!Priority.IsEmpty && (Ladder.Ceiling is not null || IsReverse))
+        {
+            return "priority";
+        }
+
+        var hasSealedPrices = HasReserve || Ladder.HasFinalOffers;
+        var namesKeyShareHolders = Keepers is not null;
+        if (hasSealedPrices != namesKeyShareHolders)
+        {
+            return "keepers";
+        }
+
+        if (Keepers is { } keepers && !AuctionKeyShareHolders.AreValidHolders(keepers))
         {
             return "keepers";
         }
@@ -199,17 +210,18 @@ public sealed record AuctionTerms(
             return "basis";
         }
 
-        if (Pack.StartsWith("lease/", StringComparison.Ordinal) && Basis?.LeaseMonths is null)
+        var isLease = Pack.StartsWith("lease/", StringComparison.Ordinal);
+        if (isLease && Basis?.LeaseMonths is null)
         {
             return "lease_months";
         }
 
-        if (ApplicationDeadline > ListingEnd.AddSeconds(-Times.QuietSeconds))
+        if (ApplicationDeadline > quietStart)
         {
             return "application_deadline";
         }
 
-        if (DepositDeadline > ListingEnd.AddSeconds(-Times.QuietSeconds))
+        if (DepositDeadline > quietStart)
         {
             return "deposit_deadline";
         }

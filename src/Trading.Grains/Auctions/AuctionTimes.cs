@@ -83,7 +83,8 @@ public sealed record AuctionTimes(
             return "extend_within_seconds";
         }
 
-        if (LongestSeconds < 0 || LongestSeconds > 0 && LongestSeconds < TimerSeconds)
+        var isLimitBelowTimer = LongestSeconds > 0 && LongestSeconds < TimerSeconds;
+        if (LongestSeconds < 0 || isLimitBelowTimer)
         {
             return "longest_seconds";
         }

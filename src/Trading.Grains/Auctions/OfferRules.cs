@@ -143,7 +143,8 @@ internal static class OfferRules
             return null;
         }
 
-        if (price == state.Terms.Ladder.Ceiling && !state.IsAtCeiling)
+        var isFirstAtCeiling = price == state.Terms.Ladder.Ceiling && !state.IsAtCeiling;
+        if (isFirstAtCeiling)
         {
             return at + times.Asking;
         }

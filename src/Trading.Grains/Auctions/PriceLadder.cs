@@ -92,9 +92,13 @@ public sealed record PriceLadder(
             return AuctionRefusal.OfferAboveCeiling.With("ceiling", Ceiling);
         }
 
-        if (top is { } last && (isReverse ? last - price : price - last) < Step && !IsLastStep(price, last))
+        if (top is { } last)
         {
-            return AuctionRefusal.OfferNotBetter.With("top", last).With("next", Next(top, isReverse));
+            var improvement = isReverse ? last - price : price - last;
+            if (improvement < Step && !IsLastStep(price, last))
+            {
+                return AuctionRefusal.OfferNotBetter.With("top", last).With("next", Next(top, isReverse));
+            }
         }
 
         if (WholeSteps && distance.Fen % Step.Fen != 0 && price != Ceiling)
@@ -154,9 +158,19 @@ public sealed record PriceLadder(
             return "step_percent";
         }
 
-        if (Step <= Money.Zero
-            || (isReverse ? Step >= Start : Step > Highest - Start)
-            || StepPercent is { } share && Step != AmountOf(Start, share))
+        if (Step <= Money.Zero)
+        {
+            return "step";
+        }
+
+        var isStepTooLarge = isReverse ? Step >= Start : Step > Highest - Start;
+        if (isStepTooLarge)
+        {
+            return "step";
+        }
+
+        var contradictsPercent = StepPercent is { } share && Step != AmountOf(Start, share);
+        if (contradictsPercent)
         {
             return "step";
         }
@@ -166,8 +180,9 @@ public sealed record PriceLadder(
             return "ceiling";
         }
 
-        if ((QuantityStep is not null) != (Ceiling is not null && AfterCeiling == CeilingRule.Quantity)
-            || QuantityStep is <= 0 or > HighestQuantity)
+        var competesOnQuantity = Ceiling is not null && AfterCeiling == CeilingRule.Quantity;
+        var hasQuantityStep = QuantityStep is not null;
+        if (hasQuantityStep != competesOnQuantity || QuantityStep is <= 0 or > HighestQuantity)
         {
             return "quantity_step";
         }

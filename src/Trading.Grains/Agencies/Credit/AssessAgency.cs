@@ -18,9 +18,10 @@ public sealed record AssessAgency(PartyId Party, int Points, string Reason, Dige
             return refusal;
         }
 
-        if (pool.Find(Party)!.Agency?.Offers
+        var scoringBan = pool.Find(Party)!.Agency?.Offers
             .Select(offer => AgencyRules.FindScoringBan(offer.Service, act))
-            .FirstOrDefault(found => found is not null) is { } article)
+            .FirstOrDefault(found => found is not null);
+        if (scoringBan is { } article)
         {
             return AgencyRefusal.AgencyNotScored with { Article = article };
         }

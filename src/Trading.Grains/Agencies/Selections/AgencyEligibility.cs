@@ -63,7 +63,8 @@ public static class AgencyEligibility
             return Recused;
         }
 
-        if (standing.DrawsSince < terms.Rotation)
+        var wasDrawnRecently = standing.DrawsSince < terms.Rotation;
+        if (wasDrawnRecently)
         {
             return InRotation;
         }

@@ -148,14 +148,15 @@ public sealed record Selection(SelectionId Id)
 
             if (Contract is not null)
             {
-                return AgencyMarketRulePack.Current.Due(
-                    "contract", EffectiveStart(Contract.At), Law.Calendar).NotBefore;
+                var due = AgencyMarketRulePack.Current.Due("contract", EffectiveStart(Contract.At), Law.Calendar);
+                return due.NotBefore;
             }
 
             if (AwaitsResponse)
             {
-                return AgencyMarketRulePack.Current.ResponseDue(
-                    Terms!.ResponseDays!.Value, EffectiveStart(Selected!.At), Law.Calendar).NotBefore;
+                var due = AgencyMarketRulePack.Current.ResponseDue(
+                    Terms!.ResponseDays!.Value, EffectiveStart(Selected!.At), Law.Calendar);
+                return due.NotBefore;
             }
 
             return null;

@@ -142,12 +142,12 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
                 return SelectionRefusal.SelectionPublishedAlready;
             }
 
-            if (roles.Contains(act.Actor.Role))
+            if (!roles.Contains(act.Actor.Role))
             {
-                return null;
+                return SelectionRefusal.SelectionRoleOther.With("role", act.Actor.Role);
             }
 
-            return SelectionRefusal.SelectionRoleOther.With("role", act.Actor.Role);
+            return null;
         }
 
         if (state.Published is null)
@@ -210,14 +210,16 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     private static Decision<SelectionEvent> Publish(Selection state, CommandEnvelope<SelectionCommand> act, PublishSelection c) =>
         CentreRefusal.Check(c.Centre, act.Actor) is { } wrongCentre ? wrongCentre : Publish(state, act, c.Terms, c.Centre);
 
-    private static Decision<SelectionEvent> Publish(Selection state, CommandEnvelope<SelectionCommand> act, SelectionTerms terms, CentreId? centre)
+    private static Decision<SelectionEvent> Publish(
+        Selection state, CommandEnvelope<SelectionCommand> act, SelectionTerms terms, CentreId? centre)
     {
         if (terms.Fault() is { } field)
         {
             return SelectionRefusal.SelectionTermsMalformed.With("field", field);
         }
 
-        if (terms.Chosen == act.Actor.Party)
+        var choosesItself = terms.Chosen == act.Actor.Party;
+        if (choosesItself)
         {
             return SelectionRefusal.SelectionTermsMalformed.With("field", "chosen");
         }
@@ -240,10 +242,13 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     /// Handles an approval of the selection's terms. The agencies' application period is counted from the last required
     /// approval, because no agency can apply before then.
     /// </summary>
-    private static Decision<SelectionEvent> Approve(Selection state, CommandEnvelope<SelectionCommand> act, ApproveSelection c)
+    private static Decision<SelectionEvent> Approve(
+        Selection state, CommandEnvelope<SelectionCommand> act, ApproveSelection c)
     {
         var (terms, holder) = (state.Terms!, SelectionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1);
-        if (holder > SelectionKeyShareHolders.RequiredRoles(terms).Length || state.Approvals.ContainsKey(holder))
+        var isApprovalAwaited = holder <= SelectionKeyShareHolders.RequiredRoles(terms).Length
+            && !state.Approvals.ContainsKey(holder);
+        if (!isApprovalAwaited)
         {
             return SelectionRefusal.SelectionStageOther.With("stage", state.Stage);
         }
@@ -319,7 +324,8 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
         return null;
     }
 
-    private static Decision<SelectionEvent> Enter(Selection state, CommandEnvelope<SelectionCommand> act, EnterSelection c)
+    private static Decision<SelectionEvent> Enter(
+        Selection state, CommandEnvelope<SelectionCommand> act, EnterSelection c)
     {
         var (terms, party) = (state.Terms!, act.Actor.Party);
         if (terms.Mode == SelectionMode.Direct || IsPastDeadline(state, act))
@@ -337,8 +343,13 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             return SelectionRefusal.AgencyNotEligible.With("against", exclusion);
         }
 
-        if (terms.HasQuotes != (c.Quote is not null)
-            || c.Quote is { } quote && !SelectionKeyShareHolders.IsQuoteOf(state, party, quote.Header))
+        var includesQuote = c.Quote is not null;
+        if (includesQuote != terms.HasQuotes)
+        {
+            return SelectionRefusal.QuoteWrong;
+        }
+
+        if (c.Quote is { } quote && !SelectionKeyShareHolders.IsQuoteOf(state, party, quote.Header))
         {
             return SelectionRefusal.QuoteWrong;
         }
@@ -364,7 +375,8 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
     /// Replaces a selected agency that does not respond, so that it cannot delay the service. The agency loses points
     /// from its credit score as if it had declined the work.
     /// </summary>
-    private static Decision<SelectionEvent> PassOver(Selection state, CommandEnvelope<SelectionCommand> act, string reason)
+    private static Decision<SelectionEvent> PassOver(
+        Selection state, CommandEnvelope<SelectionCommand> act, string reason)
     {
         if (!IsText(reason))
         {
@@ -376,7 +388,8 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             return SelectionRefusal.ComplaintOpen;
         }
 
-        if (!(act.ReceivedAt >= state.MayPassOverFrom))
+        var mayPassOver = act.ReceivedAt >= state.MayPassOverFrom;
+        if (!mayPassOver)
         {
             return SelectionRefusal.ContractNotDue;
         }
@@ -393,7 +406,8 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             ? SelectionRefusal.RatingNotDue
         : new ServiceRated(rating) { At = act.ReceivedAt, By = act.Actor };
 
-    private static Decision<SelectionEvent> Complain(Selection state, CommandEnvelope<SelectionCommand> act, string text)
+    private static Decision<SelectionEvent> Complain(
+        Selection state, CommandEnvelope<SelectionCommand> act, string text)
     {
         if (state.Closed!.Entrants.All(entrant => entrant.Standing.Party != act.Actor.Party))
         {
@@ -410,8 +424,8 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             return SelectionRefusal.ComplaintTooLate;
         }
 
-        return new ComplaintMade(
-            state.Complaints.Length + 1, act.Actor.Party, text) { At = act.ReceivedAt, By = act.Actor };
+        var number = state.Complaints.Length + 1;
+        return new ComplaintMade(number, act.Actor.Party, text) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>

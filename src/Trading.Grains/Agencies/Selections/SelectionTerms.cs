@@ -118,22 +118,27 @@ public sealed record SelectionTerms(
             return "credit_line";
         }
 
-        if (Rotation is < 1 or > RotationLimit || Rotation is not null && Mode != SelectionMode.Draw)
+        if (Rotation is < 1 or > RotationLimit || (Rotation is not null && Mode != SelectionMode.Draw))
         {
             return "rotation";
         }
 
-        if ((Mode == SelectionMode.CreditChoice) != (ShortList is >= 2 and <= ShortListLimit))
+        var needsShortList = Mode == SelectionMode.CreditChoice;
+        var hasValidShortList = ShortList is >= 2 and <= ShortListLimit;
+        if (needsShortList != hasValidShortList)
         {
             return "short_list";
         }
 
-        if ((Mode == SelectionMode.Direct) != (Chosen is { } chosen && !Recused.Contains(chosen)))
+        var isDirect = Mode == SelectionMode.Direct;
+        var hasValidChoice = Chosen is { } chosen && !Recused.Contains(chosen);
+        if (isDirect != hasValidChoice)
         {
             return "chosen";
         }
 
-        if ((Mode == SelectionMode.Direct) != Agency.IsLine(Reason, Agency.TextLimit))
+        var hasValidReason = Agency.IsLine(Reason, Agency.TextLimit);
+        if (isDirect != hasValidReason)
         {
             return "reason";
         }

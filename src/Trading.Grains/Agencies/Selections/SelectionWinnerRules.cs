@@ -28,7 +28,8 @@ internal static class SelectionWinnerRules
     /// <summary>
     /// Closes applications and records which agencies are eligible, before anything is known about the result.
     /// </summary>
-    public static Decision<SelectionEvent> Close(Selection state, CommandEnvelope<SelectionCommand> act, ImmutableArray<AgencyStanding> standings)
+    public static Decision<SelectionEvent> Close(
+        Selection state, CommandEnvelope<SelectionCommand> act, ImmutableArray<AgencyStanding> standings)
     {
         var terms = state.Terms!;
         IEnumerable<string> entered = terms.Chosen is { } chosen ? [chosen.Value] : state.Entries.Keys;
@@ -52,11 +53,26 @@ internal static class SelectionWinnerRules
         };
         var after = Selection.Evolve(state, closed);
         var eligible = after.Eligible.ToList();
-        return With(closed,
-            eligible.Count < AgencyMarketRulePack.Current.Rule(terms.Mode).Least ? SelectionRules.CreateFailedEvent(act, TooFewAgencies)
-            : terms.Mode == SelectionMode.Direct ? CreateSelectedEvent(after, act, eligible[0].Standing.Party, terms.Reason)
-            : terms.Mode == SelectionMode.CreditChoice && CandidatesOf(after) is { } listed && listed.Length <= terms.ShortList ? CreateListedEvent(act, listed)
-            : null);
+        if (eligible.Count < AgencyMarketRulePack.Current.Rule(terms.Mode).Least)
+        {
+            return With(closed, SelectionRules.CreateFailedEvent(act, TooFewAgencies));
+        }
+
+        if (terms.Mode == SelectionMode.Direct)
+        {
+            return With(closed, CreateSelectedEvent(after, act, eligible[0].Standing.Party, terms.Reason));
+        }
+
+        if (terms.Mode == SelectionMode.CreditChoice)
+        {
+            var candidates = CandidatesOf(after);
+            if (candidates.Length <= terms.ShortList)
+            {
+                return With(closed, CreateListedEvent(act, candidates));
+            }
+        }
+
+        return With(closed, null);
     }
 
     /// <summary>
@@ -184,11 +200,22 @@ internal static class SelectionWinnerRules
             && SignedStatementVerifier.CheckSignature(
                 statement, SignedStatementVerifier.ReadCertificate(entry.Certificate)!) is null
             ? SignedStatementVerifier.TryParse(statement.Text, QuoteRecord.Parse) : null;
-        var fault = quote.Fault
-            ?? (read is null ? "not_signed"
-                : read.Selection != state.Id.Value || read.Terms != state.Terms!.ToDigest() || read.Agency != quote.Party.Value ? "of_another"
-                : read.PriceFen > state.Terms.BudgetFen ? "above_budget"
-                : null);
+        var fault = quote.Fault ?? FindQuoteError(state, quote.Party, read);
         return new ReadQuote(quote.Party, quote.Statement, fault is null ? read!.PriceFen : null, fault);
+    }
+
+    private static string? FindQuoteError(Selection state, PartyId party, QuoteRecord? read)
+    {
+        if (read is null)
+        {
+            return "not_signed";
+        }
+
+        if (read.Selection != state.Id.Value || read.Terms != state.Terms!.ToDigest() || read.Agency != party.Value)
+        {
+            return "of_another";
+        }
+
+        return read.PriceFen > state.Terms.BudgetFen ? "above_budget" : null;
     }
 }

@@ -19,9 +19,14 @@ public sealed record ScoreService(PartyId Party, SelectionId Selection, int Scor
             return refusal;
         }
 
-        if (pool.Find(Party)!.Orders
-            .FirstOrDefault(order => order.Selection == Selection) is not { Rating: not null } order
-            || order.ScoreOf(act.Actor.Role) is not null)
+        var order = pool.Find(Party)!.Orders.FirstOrDefault(one => one.Selection == Selection);
+        if (order is not { Rating: not null })
+        {
+            return AgencyRefusal.ServiceNotToScore;
+        }
+
+        var isScoredAlready = order.ScoreOf(act.Actor.Role) is not null;
+        if (isScoredAlready)
         {
             return AgencyRefusal.ServiceNotToScore;
         }

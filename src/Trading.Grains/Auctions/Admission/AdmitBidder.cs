@@ -39,22 +39,26 @@ public sealed record AdmitBidder(int Number, FrozenDeposit? Deposit) : AuctionCo
             return AuctionRefusal.DepositArrivedLate;
         }
 
-        if (deposit.GuaranteeUntil is { } until
-            && (auction.Terms.AcceptsGuarantees != true || until <= BeijingDay.Of(auction.Moments!.End)))
+        if (deposit.GuaranteeUntil is { } until)
         {
-            return AuctionRefusal.AuctionGuaranteeRefused;
+            if (auction.Terms.AcceptsGuarantees != true)
+            {
+                return AuctionRefusal.AuctionGuaranteeRefused;
+            }
+
+            var expiresTooEarly = until <= BeijingDay.Of(auction.Moments!.End);
+            if (expiresTooEarly)
+            {
+                return AuctionRefusal.AuctionGuaranteeRefused;
+            }
         }
 
         // Drop a deposit reference that contains a citizen ID number, because the reference is published with the
         // result.
-        return new BidderAdmitted(
-            Number,
-            auction.RulesAtAnnouncement.HidesIdentityNumbersInAuctions && CitizenIdNumber.OccursIn(deposit.Reference)
-                ? deposit with { Reference = "-" }
-                : deposit)
-        {
-            At = act.ReceivedAt, By = act.Actor,
-        };
+        var hidesReference = auction.RulesAtAnnouncement.HidesIdentityNumbersInAuctions
+            && CitizenIdNumber.OccursIn(deposit.Reference);
+        var recorded = hidesReference ? deposit with { Reference = "-" } : deposit;
+        return new BidderAdmitted(Number, recorded) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

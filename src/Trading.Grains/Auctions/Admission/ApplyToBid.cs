@@ -70,12 +70,15 @@ public sealed record ApplyToBid(string Certificate, ImmutableArray<Digest>? Pape
             return SignatureRefusal.CertificateNotActors;
         }
 
-        if ((SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
-            ?? (SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor)
-                ? SignatureRefusal.SuccessorBidsItself
-                : null)) is { } refusal)
+        if (SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            is { } wrongHolder)
         {
-            return refusal;
+            return wrongHolder;
+        }
+
+        if (SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor))
+        {
+            return SignatureRefusal.SuccessorBidsItself;
         }
 
         return new BidderApplied(replaced?.Number ?? auction.Bidders.Count + 1, Certificate, Papers)

@@ -47,7 +47,8 @@ public sealed record JoinBid(PartyId Bidder, int Percent) : AuctionCommand
             return AuctionRefusal.AuctionApplicationsClosed;
         }
 
-        if (auction.BidderOf(Bidder)?.Partners.Contains(new(act.Actor.Party, Percent)) != true)
+        var isListedWithThisShare = auction.BidderOf(Bidder)?.Partners.Contains(new(act.Actor.Party, Percent)) == true;
+        if (!isListedWithThisShare)
         {
             return AuctionRefusal.BidderUnknown;
         }

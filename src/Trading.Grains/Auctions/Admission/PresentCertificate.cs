@@ -19,14 +19,16 @@ public sealed record PresentCertificate(string Certificate) : AuctionCommand
 {
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
-        var (bidder, certificate) = (auction.BidderOf(act.Actor.Party), SignedStatementVerifier.ReadCertificate(Certificate));
+        var bidder = auction.BidderOf(act.Actor.Party);
+        var certificate = SignedStatementVerifier.ReadCertificate(Certificate);
         if (bidder is null)
         {
             return AuctionRefusal.BidderUnknown;
         }
 
-        if (!act.Actor.Is(bidder.By.Certificate)
-            && (certificate is null || !SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor)))
+        var isHolderOrSuccessor = act.Actor.Is(bidder.By.Certificate)
+            || (certificate is not null && SignedStatementVerifier.BelongsToSuccessor(certificate, act.Actor));
+        if (!isHolderOrSuccessor)
         {
             return AuctionRefusal.OfferByAnotherKey;
         }
@@ -52,8 +54,13 @@ public sealed record PresentCertificate(string Certificate) : AuctionCommand
             return refusal;
         }
 
-        return certificate!.Equals(bidder!.Certificate) ? ImmutableArray<AuctionEvent>.Empty
-            : new CertificatePresented(bidder.Number, Certificate) { At = act.ReceivedAt, By = act.Actor };
+        var isPresentedAlready = certificate.Equals(bidder.Certificate);
+        if (isPresentedAlready)
+        {
+            return ImmutableArray<AuctionEvent>.Empty;
+        }
+
+        return new CertificatePresented(bidder.Number, Certificate) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

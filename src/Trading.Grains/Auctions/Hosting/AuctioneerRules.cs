@@ -63,11 +63,11 @@ public static class AuctioneerRules
             return AuctionRefusal.AuctionFirmInterested;
         }
 
-        if (host.IsLicensedOn(BeijingDay.Of(terms.ListingEnd)))
+        if (!host.IsLicensedOn(BeijingDay.Of(terms.ListingEnd)))
         {
-            return null;
+            return AuctionRefusal.AuctionLicenceExpired;
         }
 
-        return AuctionRefusal.AuctionLicenceExpired;
+        return null;
     }
 }

@@ -20,7 +20,10 @@ public sealed record LiftAuctionStop(string Notice, DateTimeOffset? From = null)
             return AuctionRefusal.AuctionNotStopped;
         }
 
-        var lifted = new AuctionStopLifted(stop.Ordered.Number, Notice, From?.ToUniversalTime()) { At = act.ReceivedAt, By = act.Actor };
+        var lifted = new AuctionStopLifted(stop.Ordered.Number, Notice, From?.ToUniversalTime())
+        {
+            At = act.ReceivedAt, By = act.Actor,
+        };
         if (act.Actor.Party != stop.Ordered.By.Party)
         {
             return AuctionRefusal.AuctionStopOfAnother;

@@ -31,26 +31,36 @@ public sealed record AnnounceAuction(AuctionTerms Terms, CentreId? Centre = null
         }
 
         var terms = Terms with { Ladder = Terms.Ladder.WithAmount() };
-        var pastField = terms.ListingStart < act.ReceivedAt ? "listing_start"
-            : terms.ApplicationDeadline <= act.ReceivedAt ? "application_deadline"
-            : terms.DepositDeadline <= act.ReceivedAt ? "deposit_deadline"
-            : null;
-        return pastField is not null ? AuctionRefusal.AuctionTermsMalformed.With("field", terms.Fault() ?? pastField)
-            : Check(auction, terms, act.ReceivedAt) is { } refusal ? refusal
-            : new AuctionAnnounced(terms, Centre) { At = act.ReceivedAt, By = act.Actor };
+        if (FindPastField(terms, act.ReceivedAt) is { } pastField)
+        {
+            return AuctionRefusal.AuctionTermsMalformed.With("field", terms.Fault() ?? pastField);
+        }
+
+        if (Check(auction, terms, act.ReceivedAt) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return new AuctionAnnounced(terms, Centre) { At = act.ReceivedAt, By = act.Actor };
     }
 
     /// <summary>Checks the terms of a notice or of a supplementary notice.</summary>
     internal static Refusal? Check(Auction auction, AuctionTerms terms, DateTimeOffset announced)
     {
-        if ((terms.Fault() ?? (terms.Notice?.IsValidFor(auction.Id) == false ? "notice" : null)) is { } field)
+        if (terms.Fault() is { } field)
         {
             return AuctionRefusal.AuctionTermsMalformed.With("field", field);
         }
 
+        if (terms.Notice?.IsValidFor(auction.Id) == false)
+        {
+            return AuctionRefusal.AuctionTermsMalformed.With("field", "notice");
+        }
+
         // Validate the codes of the holders of a right of first refusal. No bidder can register under a mistyped code,
         // so its holder would silently lose the right.
-        if (auction.Rules.ValidatesNamedCreditCodes && !terms.Priority.All(holder => CitizenIdNumber.IsPublicId(holder)))
+        if (auction.Rules.ValidatesNamedCreditCodes
+            && !terms.Priority.All(holder => CitizenIdNumber.IsPublicId(holder)))
         {
             return AuctionRefusal.AuctionTermsMalformed.With("field", "priority");
         }
@@ -85,6 +95,27 @@ public sealed record AnnounceAuction(AuctionTerms Terms, CentreId? Centre = null
                 .With("outcome", timeLimit.Outcome)
                 .With("rule", timeLimit.Clock.Zh)
                 .With("not_before", timeLimit.NotBefore is { } from ? UtcText.Of(from) : "");
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the first field whose time has already passed, or null.</summary>
+    private static string? FindPastField(AuctionTerms terms, DateTimeOffset now)
+    {
+        if (terms.ListingStart < now)
+        {
+            return "listing_start";
+        }
+
+        if (terms.ApplicationDeadline <= now)
+        {
+            return "application_deadline";
+        }
+
+        if (terms.DepositDeadline <= now)
+        {
+            return "deposit_deadline";
         }
 
         return null;

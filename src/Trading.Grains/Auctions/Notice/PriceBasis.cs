@@ -56,7 +56,7 @@ public sealed record PriceBasis(Rational? Area = null, AreaUnit? AreaUnit = null
     /// <summary>Returns the unit of a price, such as yuan per square metre per year (元/平方米/年).</summary>
     public string Unit(bool isEnglish) => (isEnglish ? "yuan" : "元")
         + (Area is null ? "" : $"/{AreaName(isEnglish)}")
-        + (Period is null ? "" : Period == RentPeriod.Year ? isEnglish ? "/year" : "/年" : isEnglish ? "/month" : "/月");
+        + PeriodSuffix(isEnglish);
 
     /// <summary>Returns the name of the unit in which the asset is measured.</summary>
     public string AreaName(bool isEnglish) => Measure ?? (AreaUnit == Auctions.AreaUnit.Mu, isEnglish) switch
@@ -65,6 +65,13 @@ public sealed record PriceBasis(Rational? Area = null, AreaUnit? AreaUnit = null
         (true, false) => "亩",
         (false, true) => "m²",
         (false, false) => "平方米",
+    };
+
+    private string PeriodSuffix(bool isEnglish) => Period switch
+    {
+        null => "",
+        RentPeriod.Year => isEnglish ? "/year" : "/年",
+        _ => isEnglish ? "/month" : "/月",
     };
 
     /// <summary>Returns the rent between rises, each amount rounded half up to the fen; empty if it does not rise.</summary>

@@ -42,8 +42,13 @@ public sealed record SealReserve(SealedPrice Price, string Certificate) : Auctio
             return SignatureRefusal.CertificateNotActors;
         }
 
-        if ((SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
-            ?? AuctionKeyShareHolders.Check(auction, SealPart.Reserve, act.Actor.Party, Price)) is { } refusal)
+        if (SignedStatementVerifier.CheckHolder(certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            is { } wrongHolder)
+        {
+            return wrongHolder;
+        }
+
+        if (AuctionKeyShareHolders.Check(auction, SealPart.Reserve, act.Actor.Party, Price) is { } refusal)
         {
             return refusal;
         }

@@ -52,13 +52,18 @@ public sealed record CountersignEnd(SignedText Statement) : AuctionCommand
             return AuctionRefusal.EndOther;
         }
 
-        if ((SignedStatementVerifier.CheckHolder(bidder.Certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
-            ?? SignedStatementVerifier.CheckSignature(Statement, bidder.Certificate)) is { } refusal)
+        if (SignedStatementVerifier.CheckHolder(bidder.Certificate, act.Actor, CertificateUsage.Sign, act.ReceivedAt)
+            is { } wrongHolder)
         {
-            return refusal;
+            return wrongHolder;
         }
 
-        return new EndCountersigned(bidder!.Number, Statement) { At = act.ReceivedAt, By = Actor.Withheld };
+        if (SignedStatementVerifier.CheckSignature(Statement, bidder.Certificate) is { } wrongSignature)
+        {
+            return wrongSignature;
+        }
+
+        return new EndCountersigned(bidder.Number, Statement) { At = act.ReceivedAt, By = Actor.Withheld };
     }
 }
 

@@ -55,13 +55,40 @@ public sealed record OpenPrices(ImmutableArray<OpenedPrice> Prices) : AuctionCom
         // The offer may have been signed with an earlier certificate.
         var bidder = auction.Bidders[number];
         var read = bidder.Before.Cast<Certificate?>().Append(bidder.Certificate)
-            .Select(certificate => VerifyAndParse(opened, certificate, OfferRecord.Parse)).FirstOrDefault(found => found is not null);
-        return Read(number, opened, read?.PriceFen, read is null ? "not_signed"
-            : read.Auction != auction.Id.Value || read.Number != number ? "of_another"
-            : new Money(read.PriceFen) < auction.Top!.Price ? "below_ceiling"
-            : !auction.Terms!.IsWithinLimit(new Money(read.PriceFen)) ? "beyond_limit"
-            : !auction.Bidders[number].IsAdmitted ? "turned_away"
-            : null);
+            .Select(certificate => VerifyAndParse(opened, certificate, OfferRecord.Parse))
+            .FirstOrDefault(found => found is not null);
+        return Read(number, opened, read?.PriceFen, FindOfferError(auction, number, read));
+    }
+
+    private static string? FindOfferError(Auction auction, int number, OfferRecord? read)
+    {
+        if (read is null)
+        {
+            return "not_signed";
+        }
+
+        if (read.Auction != auction.Id.Value || read.Number != number)
+        {
+            return "of_another";
+        }
+
+        var price = new Money(read.PriceFen);
+        if (price < auction.Top!.Price)
+        {
+            return "below_ceiling";
+        }
+
+        if (!auction.Terms!.IsWithinLimit(price))
+        {
+            return "beyond_limit";
+        }
+
+        if (!auction.Bidders[number].IsAdmitted)
+        {
+            return "turned_away";
+        }
+
+        return null;
     }
 
     private static T? VerifyAndParse<T>(OpenedPrice opened, Certificate? signer, Func<string, T> parse) where T : class =>

@@ -24,25 +24,29 @@ public sealed record ReleasePrices(ImmutableArray<string> Halves) : AuctionComma
 
     internal override Decision<AuctionEvent> Decide(Auction auction, CommandEnvelope<AuctionCommand> act)
     {
-        var (holder, holders, prices) = (
-            AuctionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1,
-            AuctionKeyShareHolders.Of(auction.Terms!),
-            auction.Sealed.All);
+        var holder = AuctionKeyShareHolders.Roles.IndexOf(act.Actor.Role) + 1;
+        var holders = AuctionKeyShareHolders.Of(auction.Terms!);
+        var prices = auction.Sealed.All;
         if (auction.Sealed.Halves.ContainsKey(holder))
         {
             return AuctionRefusal.PriceHalfReleased;
         }
 
-        if (Halves.IsDefault || Halves.Length != prices.Count
-            || !prices.Values.Zip(Halves).Skip(IsReserveWithheld ? 1 : 0)
-                .All(pair =>
-                    StrictBase64.TryDecode(pair.Second ?? "", out var keyShare)
-                    && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders)))
+        if (Halves.IsDefault || Halves.Length != prices.Count)
         {
             return AuctionRefusal.PriceHalfWrong;
         }
 
-        if (auction.Sealed.Reserve is null || !auction.RulesAtAnnouncement.HidesUnmetReserve)
+        var areKeySharesValid = prices.Values.Zip(Halves).Skip(IsReserveWithheld ? 1 : 0).All(pair =>
+            StrictBase64.TryDecode(pair.Second ?? "", out var keyShare)
+            && KeyShareSealedFile.IsValidKeyShare(pair.First.Header, holder, keyShare, holders));
+        if (!areKeySharesValid)
+        {
+            return AuctionRefusal.PriceHalfWrong;
+        }
+
+        var mayHideReserve = auction.Sealed.Reserve is not null && auction.RulesAtAnnouncement.HidesUnmetReserve;
+        if (!mayHideReserve)
         {
             return new PricesReleased(holder, Halves) { At = act.ReceivedAt, By = act.Actor };
         }

@@ -17,12 +17,14 @@ public sealed record SignLetter(SignedText Statement, string Certificate) : Auct
     {
         var read = SignedStatementVerifier.Read(act.Actor, act.ReceivedAt, Statement, Certificate, DealRecord.Parse);
         var isFirm = AuctioneerRules.SignsForFirm(auction, act.Actor);
-        if (!isFirm && auction.Letter.Count == 2)
+        var isSignedByBothParties = auction.Letter.Count == 2;
+        if (!isFirm && isSignedByBothParties)
         {
             return AuctionRefusal.AuctionStageOther.With("stage", AuctionStage.Confirmed);
         }
 
-        if (!isFirm && act.Actor.Role == Role.Bidder && act.Actor.Party.Value != auction.Deal!.Buyer)
+        var isOtherBidder = !isFirm && act.Actor.Role == Role.Bidder && act.Actor.Party.Value != auction.Deal!.Buyer;
+        if (isOtherBidder)
         {
             return AuctionRefusal.AuctionPartyOther;
         }
@@ -32,14 +34,20 @@ public sealed record SignLetter(SignedText Statement, string Certificate) : Auct
             return AuctionRefusal.BuyerNotReviewed;
         }
 
-        if (isFirm ? auction.FirmSignature is not null : auction.Letter.ContainsKey(act.Actor.Party))
+        var hasSigned = isFirm ? auction.FirmSignature is not null : auction.Letter.ContainsKey(act.Actor.Party);
+        if (hasSigned)
         {
             return AuctionRefusal.LetterSignedAlready;
         }
 
-        if ((read.Refusal ?? (read.Record == auction.Deal ? null : AuctionRefusal.LetterOther)) is { } refusal)
+        if (read.Refusal is { } refusal)
         {
             return refusal;
+        }
+
+        if (read.Record != auction.Deal)
+        {
+            return AuctionRefusal.LetterOther;
         }
 
         return new LetterSigned(Statement, Certificate) { At = act.ReceivedAt, By = act.Actor };
