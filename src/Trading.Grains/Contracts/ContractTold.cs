@@ -38,13 +38,22 @@ public sealed record ContractFacts(
 
     internal static ContractFacts Of(Contract contract) => new(
         contract.Basis.Tender, contract.Basis.Lot, contract.Basis.Auction, contract.Basis.Winner, contract.Price, contract.SignedOn,
-        contract.Ended is { } ended ? ended.IsTerminated ? ContractStanding.Terminated : ContractStanding.Ended
-            : contract.SignedOn is null ? ContractStanding.Awaited : ContractStanding.Performing,
+        StandingOf(contract),
         contract.InForce<AcceptancePaper>().Where(one => one.Paper is AcceptancePaper { Users: not null, IsPassed: true })
             .Select(one => (DateOnly?)BeijingDay.Of(one.SignedAt!.Value)).LastOrDefault())
         {
             IsCancelled = contract.IsCancelled ? true : null,
         };
+
+    private static ContractStanding StandingOf(Contract contract)
+    {
+        if (contract.Ended is { } ended)
+        {
+            return ended.IsTerminated ? ContractStanding.Terminated : ContractStanding.Ended;
+        }
+
+        return contract.SignedOn is null ? ContractStanding.Awaited : ContractStanding.Performing;
+    }
 }
 
 /// <summary>

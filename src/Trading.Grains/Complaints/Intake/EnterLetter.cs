@@ -47,9 +47,14 @@ public sealed record EnterLetter(
             return wrongCentre;
         }
 
-        if (!EnquiryRules.IsValidText(Summary)
-            || SenderName is { } name
-                && (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength || name.Any(char.IsControl)))
+        if (!EnquiryRules.IsValidText(Summary))
+        {
+            return ComplaintRefusal.CaseTextMalformed;
+        }
+
+        var isNameMalformed = SenderName is { } name
+            && (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength || name.Any(char.IsControl));
+        if (isNameMalformed)
         {
             return ComplaintRefusal.CaseTextMalformed;
         }
@@ -64,8 +69,8 @@ public sealed record EnterLetter(
             return refusal;
         }
 
-        return new LetterEntered(
-            ReceivedOn, Summary, Scan, Matter!, Sender, PostedOn, Sender is null && SenderName is null, SenderName)
+        var isAnonymous = Sender is null && SenderName is null;
+        return new LetterEntered(ReceivedOn, Summary, Scan, Matter, Sender, PostedOn, isAnonymous, SenderName)
         {
             At = act.ReceivedAt, By = act.Actor,
         };

@@ -80,15 +80,19 @@ public sealed record IssueRuling(
             return ComplaintRefusal.WithdrawalMissing;
         }
 
-        if (Orders is { } orders
-            && (Outcome is not (RulingOutcome.Upheld or RulingOutcome.PartlyUpheld)
-                || orders.Distinct().Count() != orders.Length
-                || !orders.All(Enum.IsDefined)))
+        var isUpheldAtLeastPartly = Outcome is RulingOutcome.Upheld or RulingOutcome.PartlyUpheld;
+        if (Orders is not null && !isUpheldAtLeastPartly)
         {
             return ComplaintRefusal.OrdersMisplaced;
         }
 
-        if (Bidder is not null && Orders?.Contains(RulingOrder.NextCandidate) != true)
+        if (Orders is { } orders && (orders.Distinct().Count() != orders.Length || !orders.All(Enum.IsDefined)))
+        {
+            return ComplaintRefusal.OrdersMisplaced;
+        }
+
+        var namesBidderWithoutOrder = Bidder is not null && Orders?.Contains(RulingOrder.NextCandidate) != true;
+        if (namesBidderWithoutOrder)
         {
             return ComplaintRefusal.OrdersMisplaced;
         }
@@ -99,9 +103,11 @@ public sealed record IssueRuling(
             return refusal;
         }
 
-        return new RulingIssued(
-            Number, Outcome, Text, Orders, File, Orders is { IsDefaultOrEmpty: false } ? true : null)
-            { Bidder = Bidder, At = act.ReceivedAt, By = act.Actor };
+        var hasOrders = Orders is { IsDefaultOrEmpty: false };
+        return new RulingIssued(Number, Outcome, Text, Orders, File, hasOrders ? true : null)
+        {
+            Bidder = Bidder, At = act.ReceivedAt, By = act.Actor,
+        };
     }
 }
 

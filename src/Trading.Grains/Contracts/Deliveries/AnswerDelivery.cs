@@ -14,17 +14,18 @@ public sealed record AnswerDelivery(int Number, bool IsAgreed, string? Text = nu
 
     internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
     {
-        if (Text is null)
+        var isDisputedWithoutReason = !IsAgreed && Text is null;
+        if (isDisputedWithoutReason)
         {
-            return IsAgreed ? RecordAnswer(contract, act) : ContractRefusal.DeliveryMalformed;
+            return ContractRefusal.DeliveryMalformed;
         }
 
-        if (ContractRules.IsText(Text))
+        if (Text is not null && !ContractRules.IsText(Text))
         {
-            return RecordAnswer(contract, act);
+            return ContractRefusal.DeliveryMalformed;
         }
 
-        return ContractRefusal.DeliveryMalformed;
+        return RecordAnswer(contract, act);
     }
 
     private Decision<ContractEvent> RecordAnswer(Contract contract, CommandEnvelope<ContractCommand> act) =>

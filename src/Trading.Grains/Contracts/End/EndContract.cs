@@ -14,13 +14,22 @@ public sealed record EndContract : ContractCommand
 
     internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act)
     {
-        var open = contract.SignedOn is null || contract.Papers.Any(one => one.IsOpen) ? "papers"
-            : contract.Payables.Any(one => one.Open > Money.Zero) ? "payments"
-            : contract.Securities.Any(one => one.Released is null) ? "securities"
-            : null;
-        return open is not null
-            ? ContractRefusal.ContractStillOpen.With("field", open)
-            : new ContractEnded(IsTerminated: false) { At = act.ReceivedAt, By = act.Actor };
+        if (contract.SignedOn is null || contract.Papers.Any(one => one.IsOpen))
+        {
+            return ContractRefusal.ContractStillOpen.With("field", "papers");
+        }
+
+        if (contract.Payables.Any(one => one.Open > Money.Zero))
+        {
+            return ContractRefusal.ContractStillOpen.With("field", "payments");
+        }
+
+        if (contract.Securities.Any(one => one.Released is null))
+        {
+            return ContractRefusal.ContractStillOpen.With("field", "securities");
+        }
+
+        return new ContractEnded(IsTerminated: false) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

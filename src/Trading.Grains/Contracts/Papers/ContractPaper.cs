@@ -78,7 +78,9 @@ public sealed record SalePaper(string Text, ImmutableArray<ContractFile> Files, 
     internal override Refusal? Check(Contract contract, CommandEnvelope<ContractCommand> act)
     {
         var (law, calendar) = (contract.Basis.Law, ContractRules.Calendar(act));
-        if (contract.SignedOn is not null || contract.Papers.Any(one => one is { IsOpen: true, Paper: SalePaper }))
+        var isSignedOrProposed = contract.SignedOn is not null
+            || contract.Papers.Any(one => one is { IsOpen: true, Paper: SalePaper });
+        if (isSignedOrProposed)
         {
             return ContractRefusal.PaperNotAsked;
         }
@@ -86,15 +88,12 @@ public sealed record SalePaper(string Text, ImmutableArray<ContractFile> Files, 
         // In a reverse auction the winner is paid on delivery, so there are no instalments.
         if (!contract.Basis.WinnerPays)
         {
-            return Files.IsEmpty || !Instalments.IsDefaultOrEmpty ? ContractRefusal.ContractPaperMalformed.With("field", "instalments") : null;
+            return Files.IsEmpty || !Instalments.IsDefaultOrEmpty
+                ? ContractRefusal.ContractPaperMalformed.With("field", "instalments")
+                : null;
         }
 
-        if (Files.IsEmpty
-            || Instalments.IsDefaultOrEmpty
-            || Instalments.Length > MaxInstalments
-            || Instalments.Any(one => one is null || one.Amount <= Money.Zero)
-            || !Instalments.Select(one => one.Day).SequenceEqual(Instalments.Select(one => one.Day).Order())
-            || Instalments[0].Day < BeijingDay.Of(act.ReceivedAt))
+        if (Files.IsEmpty || !HasValidInstalments(act.ReceivedAt))
         {
             return ContractRefusal.ContractPaperMalformed.With("field", "instalments");
         }
@@ -123,6 +122,23 @@ public sealed record SalePaper(string Text, ImmutableArray<ContractFile> Files, 
 
         ClockCheck? FindMissedDeadline(string ruleId, DateOnly day) =>
             law.DueWhere(ruleId, act.ReceivedAt, calendar) is { LastDay: { } last } due && day > last ? due : null;
+    }
+
+    private bool HasValidInstalments(DateTimeOffset now)
+    {
+        if (Instalments.IsDefaultOrEmpty || Instalments.Length > MaxInstalments)
+        {
+            return false;
+        }
+
+        if (Instalments.Any(one => one is null || one.Amount <= Money.Zero))
+        {
+            return false;
+        }
+
+        var days = Instalments.Select(one => one.Day);
+        var areInDateOrder = days.SequenceEqual(days.Order());
+        return areInDateOrder && Instalments[0].Day >= BeijingDay.Of(now);
     }
 }
 
@@ -228,12 +244,20 @@ public sealed record AcceptancePaper(
             return ContractRefusal.ContractPaperMalformed.With("field", "items");
         }
 
+        if (Members.IsDefaultOrEmpty || Members.Length > MaxMembers)
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "members");
+        }
+
         // Members are identified by certificate, so that nobody can sign for another.
-        if (Members.IsDefaultOrEmpty
-            || Members.Length > MaxMembers
-            || Members.Any(one => one?.Certificate is null || !ContractRules.IsLine(one.Name))
-            || Members.DistinctBy(one => one.Certificate).Count() != Members.Length
-            || Members.All(one => one.Party != contract.Basis.Tenderee))
+        if (Members.Any(one => one?.Certificate is null || !ContractRules.IsLine(one.Name))
+            || Members.DistinctBy(one => one.Certificate).Count() != Members.Length)
+        {
+            return ContractRefusal.ContractPaperMalformed.With("field", "members");
+        }
+
+        var lacksTenderee = Members.All(one => one.Party != contract.Basis.Tenderee);
+        if (lacksTenderee)
         {
             return ContractRefusal.ContractPaperMalformed.With("field", "members");
         }

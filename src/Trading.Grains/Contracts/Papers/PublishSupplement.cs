@@ -36,8 +36,10 @@ public sealed record PublishSupplement(int Number, string Clauses, ImmutableArra
             return ContractRefusal.SupplementNotAwaited;
         }
 
-        return new SupplementPublished(
-            Number, BeijingDay.Of(signed), paper.Amount, Clauses, Files) { At = act.ReceivedAt, By = act.Actor };
+        return new SupplementPublished(Number, BeijingDay.Of(signed), paper.Amount, Clauses, Files)
+        {
+            At = act.ReceivedAt, By = act.Actor,
+        };
     }
 }
 
