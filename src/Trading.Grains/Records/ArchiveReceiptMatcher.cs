@@ -154,9 +154,12 @@ public static class ArchiveReceiptMatcher
             return "the receipt is for a bid, but the archived event that it refers to is not a bid submission";
         }
 
-        if (stated.Bidder == bidder.Value && stated.Version == version && stated.SubmissionSm3 == statement.Sm3()
+        var matchesSubmission = stated.Bidder == bidder.Value
+            && stated.Version == version
+            && stated.SubmissionSm3 == statement.Sm3()
             && stated.Parts.Select(p => (p.Part, p.FileSm3, p.FileSize))
-                .SequenceEqual(parts.Select(p => (p.Part, p.File, p.Size))))
+                .SequenceEqual(parts.Select(p => (p.Part, p.File, p.Size)));
+        if (matchesSubmission)
         {
             return null;
         }

@@ -117,7 +117,8 @@ public sealed record DrawRounds
             return "reveal_draw";
         }
 
-        if (Commits.Keys.Any(other => !Reveals.ContainsKey(other) && !HasShare(other, party)) || hasTimedOut)
+        var owesShare = Commits.Keys.Any(other => !Reveals.ContainsKey(other) && !HasShare(other, party));
+        if (owesShare || hasTimedOut)
         {
             return "recover_draw_reveal";
         }

@@ -25,7 +25,8 @@ public sealed class SettingsRules : IDecider<CentreSettings, SettingsCommand, Se
         _ => throw new ArgumentOutOfRangeException(nameof(act), act.Command, "An unknown command on the settings."),
     };
 
-    private static Decision<SettingsEvent> PublishNotice(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, PutUpNotice c)
+    private static Decision<SettingsEvent> PublishNotice(
+        CentreSettings state, CommandEnvelope<SettingsCommand> envelope, PutUpNotice c)
     {
         if (!IsLine(c.Chinese, SystemNotice.TextLimit)
             || c.English is not null && !IsLine(c.English, SystemNotice.TextLimit))
@@ -60,7 +61,8 @@ public sealed class SettingsRules : IDecider<CentreSettings, SettingsCommand, Se
             ? NoticeUnknown.With("number", c.Number)
             : new NoticeTakenDown(c.Number) { At = envelope.ReceivedAt, By = envelope.Actor };
 
-    private static Decision<SettingsEvent> Change(CentreSettings state, CommandEnvelope<SettingsCommand> envelope, ChangeContact c)
+    private static Decision<SettingsEvent> Change(
+        CentreSettings state, CommandEnvelope<SettingsCommand> envelope, ChangeContact c)
     {
         if (c.Revision != state.ContactRevision)
         {

@@ -73,13 +73,28 @@ public static partial class UserInputParser
         }
 
         var (written, extension) = (found.Groups["number"].Value, found.Groups["extension"].Value);
+        var number = NormalizeWithoutExtension(written);
+        return number is null || extension.Length == 0 ? number : $"{number} 转 {extension}";
+    }
+
+    private static string? NormalizeWithoutExtension(string written)
+    {
         var domestic = ChinaPrefix().Replace(written, "");
         var digits = Digits(domestic);
+        var isInternational = domestic.Contains('+', StringComparison.Ordinal);
+        if (Mobile().IsMatch(digits) && !isInternational)
+        {
+            return digits;
+        }
+
+        if (isInternational)
+        {
+            return digits.Length is >= 7 and <= 15 ? $"+{digits}" : null;
+        }
+
         // A landline number written with the +86 prefix omits the area code's leading zero, so the zero is restored.
-        var number = Mobile().IsMatch(digits) && !domestic.Contains('+', StringComparison.Ordinal) ? digits
-            : domestic.Contains('+', StringComparison.Ordinal) ? digits.Length is >= 7 and <= 15 ? $"+{digits}" : null
-            : FormatLandline(domestic != written && !digits.StartsWith('0') ? $"0{domestic.TrimStart('(')}" : domestic);
-        return number is null || extension.Length == 0 ? number : $"{number} 转 {extension}";
+        var lacksLeadingZero = domestic != written && !digits.StartsWith('0');
+        return FormatLandline(lacksLeadingZero ? $"0{domestic.TrimStart('(')}" : domestic);
     }
 
     /// <summary>

@@ -40,29 +40,17 @@ public sealed partial class ExpertDrawArchive : EventStreamArchive<Draw, DrawEve
     internal override string Centre => Draw.Opened?.By.Party.Value
         ?? throw new CheckFailedException("the archive lacks the event that starts the expert draw");
 
-    internal override IEnumerable<CertificateUse> CertificatesIn(object @event)
+    internal override IEnumerable<CertificateUse> CertificatesIn(object @event) => @event switch
     {
-        if (@event is DrawCountersigned { Signed: { } signed } e)
-        {
-            return [ConsentChecks.SignerOf(signed, e.By)];
-        }
-
-        if (@event is PartyJoined joined)
-        {
-            return
-            [
-                new CertificateUse(
-                    Certificate.FromPem(joined.EncryptionCertificate), joined.By.Party.Value, CertificateUsage.Encrypt)
-            ];
-        }
-
-        if (@event is AppointmentAgreed appointed)
-        {
-            return [ConsentChecks.SignerOf(appointed.Signed, appointed.By)];
-        }
-
-        return DrawRoundReplay.CertificatesIn(@event);
-    }
+        DrawCountersigned { Signed: { } signed } e => [ConsentChecks.SignerOf(signed, e.By)],
+        PartyJoined joined =>
+        [
+            new CertificateUse(
+                Certificate.FromPem(joined.EncryptionCertificate), joined.By.Party.Value, CertificateUsage.Encrypt),
+        ],
+        AppointmentAgreed appointed => [ConsentChecks.SignerOf(appointed.Signed, appointed.By)],
+        _ => DrawRoundReplay.CertificatesIn(@event),
+    };
 
     private protected override CommandReplay<Draw, DrawEvent> CreateReplay() => new DrawReplay(this);
 

@@ -173,22 +173,47 @@ internal sealed class TenderReplay(TenderArchive record)
             return new Step(state, 1, null);
         }
 
-        if ((EvaluationTypes.Contains(line.Type) && state.Lots.Values.Any(lot => lot.Stage == LotStage.Evaluating))
-            || (PanelTypes.Contains(line.Type) && state.Lots.Values.Any(AwardPanelRules.IsAwaited))
-            || (HearingTypes.Contains(line.Type) && state.OpeningBegan)
-            || (line.Type == GrainJson.NameOf(typeof(DecisionReportSigned))
-                && state.Lots.Values.Any(lot => lot.Award.Decided is not null))
-            || (line.Type == GrainJson.NameOf(typeof(SiteAttendanceNoted))
-                && state.Lots.Values.Any(lot => lot.SiteVisits?.Any(visit => visit.HasBegun(line.RecordedAt)) == true))
-            || (CommandsOutsideEvaluation.TryGetValue(line.Type, out var command)
-                && state.Lots.Values.Any(lot => TenderCommandDefinition.Of(command).Stages.Contains(lot.Stage)))
-            || (line.Type == BidCheckType
-                && state.Lots.Values.Any(lot => lot.Stage is LotStage.Opened or LotStage.Evaluating)))
+        return new Step(state, 1, IsPossibleInAnyLot(state, line) ? null : ArchiveAssert.StandsWhereItCannot);
+    }
+
+    /// <summary>Whether the lots have reached a point at which an event of this type can occur.</summary>
+    private static bool IsPossibleInAnyLot(Tender state, ArchivedEventHeader line)
+    {
+        var lots = state.Lots.Values;
+        if (EvaluationTypes.Contains(line.Type) && lots.Any(lot => lot.Stage == LotStage.Evaluating))
         {
-            return new Step(state, 1, null);
+            return true;
         }
 
-        return new Step(state, 1, ArchiveAssert.StandsWhereItCannot);
+        if (PanelTypes.Contains(line.Type) && lots.Any(AwardPanelRules.IsAwaited))
+        {
+            return true;
+        }
+
+        if (HearingTypes.Contains(line.Type) && state.OpeningBegan)
+        {
+            return true;
+        }
+
+        if (line.Type == GrainJson.NameOf(typeof(DecisionReportSigned))
+            && lots.Any(lot => lot.Award.Decided is not null))
+        {
+            return true;
+        }
+
+        if (line.Type == GrainJson.NameOf(typeof(SiteAttendanceNoted))
+            && lots.Any(lot => lot.SiteVisits?.Any(visit => visit.HasBegun(line.RecordedAt)) == true))
+        {
+            return true;
+        }
+
+        if (CommandsOutsideEvaluation.TryGetValue(line.Type, out var command)
+            && lots.Any(lot => TenderCommandDefinition.Of(command).Stages.Contains(lot.Stage)))
+        {
+            return true;
+        }
+
+        return line.Type == BidCheckType && lots.Any(lot => lot.Stage is LotStage.Opened or LotStage.Evaluating);
     }
 
     /// <summary>

@@ -49,10 +49,17 @@ public sealed record RecordClearing(
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        if (Coefficient != BidCheckInputs.CoefficientOf(act.Lot) || Mapping != BillColumnMappingRules.NumberOf(act.Lot)
-            || Bids.IsDefault
-            || !Bids.Select(bid => bid.Bidder)
-                .SequenceEqual(BidCheckInputs.OpenedBids(act.Lot).Select(bid => bid.Bidder)))
+        var hasOtherInputs = Coefficient != BidCheckInputs.CoefficientOf(act.Lot)
+            || Mapping != BillColumnMappingRules.NumberOf(act.Lot);
+        if (hasOtherInputs)
+        {
+            return TenderRefusal.ClearingOfOtherBids;
+        }
+
+        var coversOpenedBids = !Bids.IsDefault
+            && Bids.Select(bid => bid.Bidder)
+                .SequenceEqual(BidCheckInputs.OpenedBids(act.Lot).Select(bid => bid.Bidder));
+        if (!coversOpenedBids)
         {
             return TenderRefusal.ClearingOfOtherBids;
         }

@@ -168,30 +168,29 @@ public static class DraftChecks
     /// <summary>
     /// Runs the tender's registration, publication or amendment rules on the whole draft, once all fields parse.
     /// </summary>
-    private static IEnumerable<DraftCheck> CheckPublicationRules(Draft draft, DraftContent content, Tender tender, PartyId centre, DateTimeOffset now)
+    private static IEnumerable<DraftCheck> CheckPublicationRules(
+        Draft draft, DraftContent content, Tender tender, PartyId centre, DateTimeOffset now)
     {
         var id = draft.Tender ?? PlaceholderId;
         var schedule = DraftStatementBuilder.Schedule(draft, content, id, now);
         var policy = draft.Kind == DraftKind.Notice ? DraftStatementBuilder.Policy(draft, content, id) : null;
-        var isOutOfOrder = content.Times is { SaleFrom: { } from, SaleTo: { } to, Deadline: { } deadline } && (from >= to || to > deadline);
-        if (content.Faults.Length > 0 || schedule is null && !isOutOfOrder || policy is null && draft.Kind == DraftKind.Notice)
+        var isOutOfOrder = content.Times is { SaleFrom: { } from, SaleTo: { } to, Deadline: { } deadline }
+            && (from >= to || to > deadline);
+        var isIncomplete = content.Faults.Length > 0
+            || schedule is null && !isOutOfOrder
+            || policy is null && draft.Kind == DraftKind.Notice;
+        if (isIncomplete)
         {
             yield break;
         }
 
-        var refusal = schedule is null
-                ? TenderRefusal.ScheduleMalformed.With("field", content.Times.SaleFrom >= content.Times.SaleTo ? "sale_to" : "deadline")
-            : policy is not null
-                ? CheckRegistration(content.Registration, centre, now)
-                    ?? NoticeRules.CheckNotice(tender, content.Documents, policy, schedule, now)
-            : tender.Notice is not { } notice ? TenderRefusal.NotPublished
-            : NoticeRules.IsPastAmendment(tender, now) ? TenderRefusal.DeadlinePassed
-            : NoticeRules.CheckChange(tender, notice, content.Documents, schedule, content.Explanation, now);
+        var refusal = FirstRefusal();
         if (NoticeCompletenessRules.Check(tender, content.Documents) is { } gap)
         {
             // Report missing notice content even if there is another refusal. That refusal may be PolicyMalformed,
             // which does not block submission and would otherwise hide the missing content.
-            yield return new DraftCheck(gap.Code, [gap.Facts["field"]], CheckOutcome.Open, gap.Chinese, gap.English, gap.Article);
+            yield return new DraftCheck(
+                gap.Code, [gap.Facts["field"]], CheckOutcome.Open, gap.Chinese, gap.English, gap.Article);
             if (refusal is null)
             {
                 yield break;
@@ -201,7 +200,8 @@ public static class DraftChecks
         // DraftOptionalTermChecks already reports a disallowed term and a tender plan that was published too recently.
         // Do not report either again here.
         if (refusal?.Code == nameof(TermsRefusal.TermNotAllowed)
-            || (refusal is null && content.Documents.Plan?.Check(TenderTimeLimitCalculator.FindRulePack(tender), now) is not null))
+            || (refusal is null
+                && content.Documents.Plan?.Check(TenderTimeLimitCalculator.FindRulePack(tender), now) is not null))
         {
             yield break;
         }
@@ -211,6 +211,33 @@ public static class DraftChecks
                 "rules", [], CheckOutcome.Passed, "按现行规则，此刻即可发布。", "The draft can be published now under the current rules.")
             : new DraftCheck(
                 refusal.Code, [FieldOf(refusal)], CheckOutcome.Failed, refusal.Chinese, refusal.English, refusal.Article);
+
+        Refusal? FirstRefusal()
+        {
+            if (schedule is null)
+            {
+                var field = content.Times.SaleFrom >= content.Times.SaleTo ? "sale_to" : "deadline";
+                return TenderRefusal.ScheduleMalformed.With("field", field);
+            }
+
+            if (policy is not null)
+            {
+                return CheckRegistration(content.Registration, centre, now)
+                    ?? NoticeRules.CheckNotice(tender, content.Documents, policy, schedule, now);
+            }
+
+            if (tender.Notice is not { } notice)
+            {
+                return TenderRefusal.NotPublished;
+            }
+
+            if (NoticeRules.IsPastAmendment(tender, now))
+            {
+                return TenderRefusal.DeadlinePassed;
+            }
+
+            return NoticeRules.CheckChange(tender, notice, content.Documents, schedule, content.Explanation, now);
+        }
     }
 
     private static Refusal? CheckRegistration(RegisterTender command, PartyId centre, DateTimeOffset now) =>

@@ -131,7 +131,12 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
 
     private static Decision<DraftEvent> Start(CommandEnvelope<DraftCommand> envelope, StartDraft c)
     {
-        if (!CreditCode.IsValid(c.Tenderee.Value) || c.Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == c.Tenderee))
+        if (!CreditCode.IsValid(c.Tenderee.Value))
+        {
+            return TendereeInvalid;
+        }
+
+        if (c.Agency is { } agency && (!CreditCode.IsValid(agency.Value) || agency == c.Tenderee))
         {
             return TendereeInvalid;
         }
@@ -265,21 +270,49 @@ public sealed class DraftRules : IDecider<Draft, DraftCommand, DraftEvent>
 
     private static Decision<DraftEvent> Put(Draft draft, CommandEnvelope<DraftCommand> envelope, PutFile c)
     {
-        var refusal = c.Name.Trim() != c.Name || c.Name.Length is 0 or > MaximumName || c.Name.Any(char.IsControl)
-                || c.Name.AsSpan().IndexOfAny("/\\:*?\"<>|") >= 0 || c.Name.StartsWith('.')
-                || c.MediaType.Length is 0 or > 127 || c.MediaType.Any(one => !char.IsAscii(one) || char.IsControl(one))
-                || c.Digest == default
-                ? FileMalformed.With("name", c.Name[..Math.Min(c.Name.Length, 80)])
-            : c.Size is <= 0 or > MaximumFileBytes ? FileMalformed.With("size", c.Size).With("limit", MaximumFileBytes)
-            : c.Version != (draft.Last(c.Name)?.Version ?? 0) + 1 ? VersionConflict(draft, c.Name)
-            : Check(c.Columns);
-        return refusal is not null ? refusal
-            : draft.Last(c.Name) is { } last && last.Digest == c.Digest && c.Columns is null ? ImmutableArray<DraftEvent>.Empty
-            : new FilePut(c.Name, c.Version, c.Digest, c.Size, c.MediaType, c.Unread, c.Excluding)
-            {
-                Columns = c.Columns, LacksTechnicalDemands = c.LacksTechnicalDemands, At = envelope.ReceivedAt, By = envelope.Actor,
-            };
+        if (!IsValidFileName(c.Name) || !IsValidMediaType(c.MediaType) || c.Digest == default)
+        {
+            return FileMalformed.With("name", c.Name[..Math.Min(c.Name.Length, 80)]);
+        }
+
+        if (c.Size is <= 0 or > MaximumFileBytes)
+        {
+            return FileMalformed.With("size", c.Size).With("limit", MaximumFileBytes);
+        }
+
+        var last = draft.Last(c.Name);
+        if (c.Version != (last?.Version ?? 0) + 1)
+        {
+            return VersionConflict(draft, c.Name);
+        }
+
+        if (Check(c.Columns) is { } invalidColumns)
+        {
+            return invalidColumns;
+        }
+
+        var isUnchanged = last is not null && last.Digest == c.Digest && c.Columns is null;
+        if (isUnchanged)
+        {
+            return ImmutableArray<DraftEvent>.Empty;
+        }
+
+        return new FilePut(c.Name, c.Version, c.Digest, c.Size, c.MediaType, c.Unread, c.Excluding)
+        {
+            Columns = c.Columns, LacksTechnicalDemands = c.LacksTechnicalDemands,
+            At = envelope.ReceivedAt, By = envelope.Actor,
+        };
     }
+
+    private static bool IsValidFileName(string name) =>
+        name.Trim() == name
+        && name.Length is > 0 and <= MaximumName
+        && !name.Any(char.IsControl)
+        && name.AsSpan().IndexOfAny("/\\:*?\"<>|") < 0
+        && !name.StartsWith('.');
+
+    private static bool IsValidMediaType(string mediaType) =>
+        mediaType.Length is > 0 and <= 127 && mediaType.All(one => char.IsAscii(one) && !char.IsControl(one));
 
     /// <summary>Returns the refusal for an invalid column mapping, or null.</summary>
     public static Refusal? Check(BillColumns? columns) => columns?.Faults() is [var fault, ..]

@@ -41,11 +41,14 @@ internal static class OpeningListFieldMapper
                 || (maximum.Length == 0 ? known.Usual : MaximumOf(known.Kind, maximum)) is not { } limit)
             {
                 return reader.AddError(
-                    field, "开标一览表每行须有名称和类型；上限只写数字，可以不填。", "Each row of the opening list needs a label, a type and optionally a numeric limit.",
+                    field,
+                    "开标一览表每行须有名称和类型；上限只写数字，可以不填。",
+                    "Each row of the opening list needs a label, a type and optionally a numeric limit.",
                     new OpeningListSchema([]));
             }
 
-            list.Add(new OpeningListField(code.Length > 0 ? code : CodeOf(label, known.Kind), label, known.Kind, limit));
+            list.Add(
+                new OpeningListField(code.Length > 0 ? code : CodeOf(label, known.Kind), label, known.Kind, limit));
         }
 
         var schema = new OpeningListSchema(list.ToImmutable());
@@ -54,7 +57,8 @@ internal static class OpeningListFieldMapper
             return schema;
         }
 
-        if (list.Count(one => one.Kind == OpeningListFieldKind.Price) == (isPriced ? 1 : 0))
+        var hasExpectedPriceCount = list.Count(one => one.Kind == OpeningListFieldKind.Price) == (isPriced ? 1 : 0);
+        if (hasExpectedPriceCount)
         {
             return reader.AddError(
                 field, $"开标一览表最多 {OpeningListReader.MaximumFields} 栏；各栏不得重复，名称不超过 64 字。",
@@ -106,12 +110,8 @@ internal static class OpeningListFieldMapper
             return UserInputParser.TryParseAmount(text, out var amount) && amount > Money.Zero ? amount.Fen : null;
         }
 
-        if (long.TryParse(
-            text.Replace(",", "", StringComparison.Ordinal),
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var limit)
-            && limit > 0)
+        var digits = text.Replace(",", "", StringComparison.Ordinal);
+        if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var limit) && limit > 0)
         {
             return limit;
         }

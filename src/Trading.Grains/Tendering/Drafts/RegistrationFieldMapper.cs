@@ -19,8 +19,13 @@ internal static class RegistrationFieldMapper
         {
             fields[DraftFields.Of(plan.Id.Value, "name")] = plan.Name;
             fields[DraftFields.Of(plan.Id.Value, "estimate")] = plan.Estimate.ToString();
-            fields[DraftFields.Of(plan.Id.Value, "large")] =
-                plan.IsComplex == true ? "complex" : plan.IsOfGreatEffect == true ? "effect" : plan.ReachesThreshold == true ? "threshold" : "no";
+            fields[DraftFields.Of(plan.Id.Value, "large")] = plan switch
+            {
+                { IsComplex: true } => "complex",
+                { IsOfGreatEffect: true } => "effect",
+                { ReachesThreshold: true } => "threshold",
+                _ => "no",
+            };
         }
 
         return fields;

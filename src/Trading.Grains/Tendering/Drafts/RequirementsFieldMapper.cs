@@ -17,13 +17,15 @@ internal static class RequirementsFieldMapper
     /// Converts each row of the requirements table into a ground for rejecting a bid. These are appended to
     /// <c>existingGrounds</c>, which come from the draft's older <c>review</c> table.
     /// </summary>
-    public static ImmutableArray<ReviewGround>? Read(DraftFieldReader reader, string field, ImmutableArray<ReviewGround>? existingGrounds)
+    public static ImmutableArray<ReviewGround>? Read(
+        DraftFieldReader reader, string field, ImmutableArray<ReviewGround>? existingGrounds)
     {
         var grounds = (existingGrounds ?? []).RemoveAll(CanRepresent);
         foreach (var row in reader.Rows(field))
         {
             if (row is not [var word, { Length: > 0 } clause, { Length: > 0 } text]
-                || ReviewCriteriaFieldMapper.Kinds.FirstOrDefault(one => one.Word == word) is not { Word: not null } kind)
+                || ReviewCriteriaFieldMapper.Kinds.FirstOrDefault(one => one.Word == word)
+                    is not { Word: not null } kind)
             {
                 return reader.AddError(
                     field,

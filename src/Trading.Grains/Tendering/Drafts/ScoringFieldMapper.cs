@@ -24,14 +24,17 @@ internal static partial class ScoringFieldMapper
     /// <summary>The suffix, meaning "inclusive", which shows that a score equal to the threshold also counts.</summary>
     private const string Inclusive = "（含）";
 
-    public static MarkMethod Read(DraftFieldReader reader, Func<string, string> fieldName, MarkMethod? published, bool isLowestPrice)
+    public static MarkMethod Read(
+        DraftFieldReader reader, Func<string, string> fieldName, MarkMethod? published, bool isLowestPrice)
     {
         var (field, scope) = (fieldName(Table), fieldName("drop_scope"));
-        var (below, above) = (Threshold(reader, fieldName("reason_below")), Threshold(reader, fieldName("reason_above")));
+        var below = Threshold(reader, fieldName("reason_below"));
+        var above = Threshold(reader, fieldName("reason_above"));
+        var dropFrom = reader.Number(fieldName("drop_from"), 3, 99, whenEmpty: 0);
         var basis = new MarkMethod
         {
             Items = [],
-            DropFrom = reader.Number(fieldName("drop_from"), 3, 99, whenEmpty: 0) is > 0 and var size ? size : null,
+            DropFrom = dropFrom > 0 ? dropFrom : null,
             DropScope = reader.Raw(scope).Length > 0 ? reader.Choice(scope, ("per_bidder", DropScope.PerBidder))
                 : published is null || reader.HadInitialValue(scope) ? DropScope.PerItem : published.DropScope,
             MarkDecimals = reader.Decimals(fieldName("mark_decimals"), 4, published?.MarkDecimals),
