@@ -87,12 +87,14 @@ internal static class BidPartZipParser
         var head = new byte[4];
         stream.Position = 0;
         var read = stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
-        if (read == head.Length && MagicNumbers.FirstOrDefault(one => head.AsSpan().StartsWith(one.Head)).Kind is { } kind)
+        if (read == head.Length
+            && MagicNumbers.FirstOrDefault(one => head.AsSpan().StartsWith(one.Head)).Kind is { } kind)
         {
             return kind;
         }
 
-        if (read < head.Length || !head.AsSpan().SequenceEqual("PK\u0003\u0004"u8))
+        var hasZipSignature = read >= head.Length && head.AsSpan().SequenceEqual("PK\u0003\u0004"u8);
+        if (!hasZipSignature)
         {
             return "bin";
         }

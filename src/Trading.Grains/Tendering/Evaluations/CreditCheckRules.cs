@@ -34,21 +34,25 @@ internal static class CreditCheckRules
             return null;
         }
 
-        var faults = record.Faults.Where(fault => fault.Ground == Ground).Select(fault => new PartyId(fault.Bidder)).ToHashSet();
+        var faults = record.Faults
+            .Where(fault => fault.Ground == Ground)
+            .Select(fault => new PartyId(fault.Bidder))
+            .ToHashSet();
         if (OpenedBidders(lot).FirstOrDefault(bidder => AnswerOf(lot, bidder, ofCommittee: false) is null)
             is { Value: not null } uncheckedBidder)
         {
             return EvaluationRefusal.CreditNotLookedUp.With("bidder", uncheckedBidder);
         }
 
-        if (faults.FirstOrDefault(bidder =>
-            !IsBarred(tender, lot, bidder, at, ofCommittee: false)) is { Value: not null } notBarred)
+        if (faults.FirstOrDefault(bidder => !IsBarred(tender, lot, bidder, at, ofCommittee: false))
+            is { Value: not null } notBarred)
         {
             return EvaluationRefusal.CreditUnfounded.With("bidder", notBarred);
         }
 
-        if (record.Qualified.Select(one => new PartyId(one)).FirstOrDefault(bidder =>
-            IsBarred(tender, lot, bidder, at, ofCommittee: false)) is { Value: not null } barred)
+        var qualified = record.Qualified.Select(one => new PartyId(one));
+        if (qualified.FirstOrDefault(bidder => IsBarred(tender, lot, bidder, at, ofCommittee: false))
+            is { Value: not null } barred)
         {
             return EvaluationRefusal.CreditNotApplied.With("bidder", barred);
         }
@@ -90,8 +94,9 @@ internal static class CreditCheckRules
             return EvaluationRefusal.WinnerNotLookedUp.With("bidder", winner);
         }
 
-        if ((AnswerOf(lot, winner, ofCommittee: true)?.Partners ?? []).Except(answer.Partners ?? []).FirstOrDefault()
-            is { Value: not null } partner)
+        var uncheckedPartners = (AnswerOf(lot, winner, ofCommittee: true)?.Partners ?? [])
+            .Except(answer.Partners ?? []);
+        if (uncheckedPartners.FirstOrDefault() is { Value: not null } partner)
         {
             return EvaluationRefusal.WinnerNotLookedUp.With("bidder", partner);
         }

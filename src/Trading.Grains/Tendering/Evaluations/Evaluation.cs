@@ -214,11 +214,16 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
                 return Talks.Called is null ? EvaluationStage.Talks : EvaluationStage.LastOffers;
             }
 
-            if (MarksBlind
-                || IsScored
-                    && IsMarked
-                    && (HasNamedItems || !HasFinalBlindSheet)
-                    && Seats.Any(seat => seat.Sheet is null))
+            if (MarksBlind)
+            {
+                return EvaluationStage.Scoring;
+            }
+
+            var awaitsScoreSheets = IsScored
+                && IsMarked
+                && (HasNamedItems || !HasFinalBlindSheet)
+                && Seats.Any(seat => seat.Sheet is null);
+            if (awaitsScoreSheets)
             {
                 return EvaluationStage.Scoring;
             }

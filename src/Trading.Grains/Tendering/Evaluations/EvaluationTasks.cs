@@ -137,7 +137,8 @@ internal static class EvaluationTasks
     {
         var isLeader = lot.Evaluation!.Leader == seat.Number;
         var open = EvaluationFindings.Unanswered(tender, lot);
-        if (open.Any(finding => finding.Member is { } member ? member == seat.Number : isLeader))
+        var mustAnswer = open.Any(finding => finding.Member is { } member ? member == seat.Number : isLeader);
+        if (mustAnswer)
         {
             return [new(lot.Id, "answer_finding", null, null, open[0].Article)];
         }
@@ -147,9 +148,12 @@ internal static class EvaluationTasks
             return [new(lot.Id, "amend_sheet", null, null, MajorityScoreRules.Article(tender))];
         }
 
-        if (isLeader && open.IsEmpty && FigureRules.CheckComplete(tender, lot) is null
+        var mayFileReport = isLeader
+            && open.IsEmpty
+            && FigureRules.CheckComplete(tender, lot) is null
             && AbnormallyLowPriceRules.CheckFinalOffers(tender, lot, now) is null
-            && (!BidCheckRules.IsAwaited(lot) || BidCheckRules.MayBeSkipped(lot, now)))
+            && (!BidCheckRules.IsAwaited(lot) || BidCheckRules.MayBeSkipped(lot, now));
+        if (mayFileReport)
         {
             return [new(lot.Id, "file_report", null, null, Article(tender, "评标委员会和评标方法暂行规定 第四十二条", "五十八"))];
         }
@@ -187,15 +191,23 @@ internal static class EvaluationTasks
     private static IEnumerable<OpenTask> OfPrices(Tender tender, Lot lot, Seat seat)
     {
         var evaluation = lot.Evaluation!;
-        var article = evaluation.Leader != seat.Number ? null
-            : evaluation.Stage == EvaluationStage.Review && PriceCorrectionRules.Unasked(tender, lot).Any()
-                ? PriceCorrectionRules.WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).Article
-            : AbnormallyLowPriceRules.InReview(tender, lot)
-                .Concat(AbnormallyLowPriceRules.InSummary(tender, lot))
-                .Any(finding => !evaluation.Clarifications.Any(
-                    one => one.Asked.AboutPrice == true && finding.Bidders.Contains(one.Asked.Bidder))) ? "财库〔2026〕2号"
-            : null;
+        var article = evaluation.Leader == seat.Number ? PriceClarificationArticle(tender, lot, evaluation) : null;
         return article is null ? [] : [new(lot.Id, "ask_clarification", null, null, article)];
+    }
+
+    /// <summary>Returns the article under which a bidder must still be asked about its price, or null.</summary>
+    private static string? PriceClarificationArticle(Tender tender, Lot lot, Evaluation evaluation)
+    {
+        if (evaluation.Stage == EvaluationStage.Review && PriceCorrectionRules.Unasked(tender, lot).Any())
+        {
+            return PriceCorrectionRules.WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).Article;
+        }
+
+        var hasUnaskedLowPrice = AbnormallyLowPriceRules.InReview(tender, lot)
+            .Concat(AbnormallyLowPriceRules.InSummary(tender, lot))
+            .Any(finding => !evaluation.Clarifications.Any(
+                one => one.Asked.AboutPrice == true && finding.Bidders.Contains(one.Asked.Bidder)));
+        return hasUnaskedLowPrice ? "财库〔2026〕2号" : null;
     }
 
     private static IEnumerable<OpenTask> OfLeader(Tender tender, Lot lot, Seat seat, Actor actor, DateTimeOffset now)

@@ -198,13 +198,9 @@ internal static class EvaluationWarnings
                         "is logged in at two places and works from both by turns");
                 }
 
-                var (chinese, english) = before.All(other => other.By.Certificate != one.By.Certificate) ? ("改用另一张证书", "came with another certificate")
-                    : before.All(other => other.Place.Network != one.Place.Network) ? ("改从另一网络操作", "works from another network")
-                    : before.All(other => other.Place.Browser != one.Place.Browser) ? ("改用另一浏览器或设备", "works with another browser or device")
-                    : (null, null);
-                if (chinese is not null)
+                if (DescribeMove(one, before) is { } move)
                 {
-                    yield return LocationWarning("expert_moves", ++moves, one, chinese, english!);
+                    yield return LocationWarning("expert_moves", ++moves, one, move.Chinese, move.English);
                 }
             }
         }
@@ -212,6 +208,27 @@ internal static class EvaluationWarnings
         EvaluationSign LocationWarning(string rule, int count, PlaceNoted one, string chinese, string english) => new(lot.Id, rule, count, one.At, new(
             string.Create(CultureInfo.InvariantCulture, $"{rule} {one.Member} {count}"), FindingWeight.Notice, one.Member, [], article,
             $"第 {one.Member} 号评委在评标期间{chinese}。", $"Member {one.Member} {english} during the evaluation."));
+    }
+
+    /// <summary>Describes the first of certificate, network and browser that is new; null if none is.</summary>
+    private static (string Chinese, string English)? DescribeMove(PlaceNoted one, IReadOnlyList<PlaceNoted> before)
+    {
+        if (before.All(other => other.By.Certificate != one.By.Certificate))
+        {
+            return ("改用另一张证书", "came with another certificate");
+        }
+
+        if (before.All(other => other.Place.Network != one.Place.Network))
+        {
+            return ("改从另一网络操作", "works from another network");
+        }
+
+        if (before.All(other => other.Place.Browser != one.Place.Browser))
+        {
+            return ("改用另一浏览器或设备", "works with another browser or device");
+        }
+
+        return null;
     }
 
     /// <summary>Converts without rounding, because the value is compared with a threshold.</summary>

@@ -130,12 +130,8 @@ internal static class ReevaluationRules
             return null;
         }
 
-        if (named.SetEquals(before.Seats.Select(seat => seat.Member.Certificate)))
-        {
-            return null;
-        }
-
-        return EvaluationRefusal.CommitteeNotSame;
+        var hasSameMembers = named.SetEquals(before.Seats.Select(seat => seat.Member.Certificate));
+        return hasSameMembers ? null : EvaluationRefusal.CommitteeNotSame;
     }
 
     /// <summary>

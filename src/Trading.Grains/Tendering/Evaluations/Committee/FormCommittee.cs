@@ -71,7 +71,10 @@ public sealed record FormCommittee(
             return null;
         }
 
-        var others = c.Members.Where(member => member.Kind == MemberKind.Expert).Select(member => member.Certificate).ToHashSet();
+        var others = c.Members
+            .Where(member => member.Kind == MemberKind.Expert)
+            .Select(member => member.Certificate)
+            .ToHashSet();
         var hasAll = drawn.All(others.Remove);
         if (c.Draws is { IsEmpty: false } draws)
         {
@@ -80,21 +83,13 @@ public sealed record FormCommittee(
                 return TenderRefusal.CommitteeStillSealed;
             }
 
-            if (hasAll
-                && others.Count <= draws.Where(one => one.State == CommitteeDrawState.Appointed).Sum(one => one.Seats))
-            {
-                return null;
-            }
-
-            return TenderRefusal.CommitteeNotDrawn;
+            var isDrawnOrAppointed = hasAll
+                && others.Count <= draws.Where(one => one.State == CommitteeDrawState.Appointed).Sum(one => one.Seats);
+            return isDrawnOrAppointed ? null : TenderRefusal.CommitteeNotDrawn;
         }
 
-        if (hasAll && others.Count == 0 || EnquiryRules.IsValidText(c.Appointed))
-        {
-            return null;
-        }
-
-        return TenderRefusal.CommitteeNotDrawn;
+        var isExactlyAsDrawn = hasAll && others.Count == 0;
+        return isExactlyAsDrawn || EnquiryRules.IsValidText(c.Appointed) ? null : TenderRefusal.CommitteeNotDrawn;
     }
 }
 

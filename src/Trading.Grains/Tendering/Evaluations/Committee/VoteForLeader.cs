@@ -17,28 +17,52 @@ public sealed record VoteForLeader(LotId Lot, int Leader) : CommitteeCommand(Lot
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var member = MemberCommandContext.Of(act, MemberCommandContext.CheckSeat(act.Lot, Leader));
-        var evaluation = act.Lot.Evaluation;
-        var refusal = member.Refusal
-            ?? (evaluation!.Leader is not null ? EvaluationRefusal.LeaderIsElected
-            // Bar the purchaser's representative from chairing only where the law requires experts on the panel,
-            // because other panels may consist entirely of the purchaser's staff.
-            : evaluation.Seats[Leader - 1].Member.Kind == MemberKind.TendereeRepresentative
-                && TenderTimeLimitCalculator.FindRulePack(act.Tender).HasLimit(RuleIds.CommitteeExpertShare)
-                && CommitteeRules.RulePackOf(act.Tender).LeadingRepresentative is { } limit
-                    ? EvaluationRefusal.RepresentativeCannotLead with { Article = limit.Source }
-            : !evaluation.Rules.VotesForPeople ? null
-            : evaluation.Seats[Leader - 1].Declared is { HasInterest: true } ? EvaluationRefusal.MemberWithdrew.With("member", Leader)
-            : member.Seat.Vote == Leader ? EvaluationRefusal.VotedAlready
-            : null);
-        if (refusal is not null)
+        if (member.Refusal is { } early)
+        {
+            return early;
+        }
+
+        var evaluation = act.Lot.Evaluation!;
+        if (CheckVote(act.Tender, evaluation, member.Seat) is { } refusal)
         {
             return refusal;
         }
 
-        var votes = evaluation!.Seats.Count(seat => (seat.Number == member.Seat.Number ? Leader : seat.Vote) == Leader);
+        var votes = evaluation.Seats.Count(seat => (seat.Number == member.Seat.Number ? Leader : seat.Vote) == Leader);
         var voted = new LeaderVoted(act.Id, member.Seat.Number, Leader) { At = act.At, By = act.Actor };
         return votes * 2 <= evaluation.Seats.Length ? voted : ImmutableArray.Create<TenderEvent>(
             voted, new LeaderElected(act.Id, Leader) { At = act.At, By = act.Actor });
+    }
+
+    private Refusal? CheckVote(Tender tender, Evaluation evaluation, Seat voter)
+    {
+        if (evaluation.Leader is not null)
+        {
+            return EvaluationRefusal.LeaderIsElected;
+        }
+
+        var candidate = evaluation.Seats[Leader - 1];
+
+        // Bar the purchaser's representative from chairing only where the law requires experts on the panel,
+        // because other panels may consist entirely of the purchaser's staff.
+        if (candidate.Member.Kind == MemberKind.TendereeRepresentative
+            && TenderTimeLimitCalculator.FindRulePack(tender).HasLimit(RuleIds.CommitteeExpertShare)
+            && CommitteeRules.RulePackOf(tender).LeadingRepresentative is { } limit)
+        {
+            return EvaluationRefusal.RepresentativeCannotLead with { Article = limit.Source };
+        }
+
+        if (!evaluation.Rules.VotesForPeople)
+        {
+            return null;
+        }
+
+        if (candidate.Declared is { HasInterest: true })
+        {
+            return EvaluationRefusal.MemberWithdrew.With("member", Leader);
+        }
+
+        return voter.Vote == Leader ? EvaluationRefusal.VotedAlready : null;
     }
 }
 

@@ -12,14 +12,26 @@ public sealed record RecordDemonstration(LotId Lot, PartyId Bidder, Demonstratio
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var member = MemberCommandContext.Of(act, null, EvaluationStage.Scoring);
-        if ((member.Refusal ?? MemberCommandContext.CheckLeader(act.Lot.Evaluation!, member.Seat)) is { } early)
+        if (member.Refusal is { } early)
         {
             return early;
         }
 
-        var invited = DemonstrationRules.Of(act.Lot.Evaluation, Bidder);
-        var isScored = act.Lot.Evaluation!.Seats.Any(seat => seat.Committed is not null || seat.Kept is not null);
-        if (invited is null || invited.Outcome is not null && isScored)
+        var evaluation = act.Lot.Evaluation!;
+        if (MemberCommandContext.CheckLeader(evaluation, member.Seat) is { } notLeader)
+        {
+            return notLeader;
+        }
+
+        var invited = DemonstrationRules.Of(evaluation, Bidder);
+        var isScored = evaluation.Seats.Any(seat => seat.Committed is not null || seat.Kept is not null);
+        if (invited is null)
+        {
+            return EvaluationRefusal.DemonstrationNotAwaited;
+        }
+
+        var isOutcomeFinal = invited.Outcome is not null && isScored;
+        if (isOutcomeFinal)
         {
             return EvaluationRefusal.DemonstrationNotAwaited;
         }

@@ -19,17 +19,36 @@ public sealed record CoverPage(LotId Lot, CoveredPage Page, string Reason) : Com
     {
         var evaluation = act.Lot.Evaluation;
         var member = MemberCommandContext.Of(act, MemberCommandContext.CheckText(Reason), EvaluationStage.Scoring);
-        var refusal = member.Refusal
-            ?? (evaluation is not { MarksBlind: true } || !BlindScoringRules.IsBlindFor(evaluation, member.Seat) ? EvaluationRefusal.NamesKnown
-            : Page is not { Paper: >= 0 and < OpenedBidFileReader.MaximumFiles, Page: null or (>= 1 and <= MaximumPage) } page
-                || !BlindCodeAssigner.CodesOf(act.Tender, act.Lot).Any(code => EvaluationViews.PartsOf(act.Lot, code.Bidder)
-                    .Any(part => part.Part == BlindCodeAssigner.Part && part.Content == page.Content)) ? EvaluationRefusal.PageUnknown
-            : evaluation.Covered.Length >= MaximumCovered ? EvaluationRefusal.PageUnknown
-            : null);
-        return refusal is not null ? refusal
-            // If the page is already masked, succeed without a new event, so that two members can report the same page.
-            : evaluation!.Covered.Contains(Page) ? ImmutableArray<TenderEvent>.Empty
-            : new PageCovered(act.Id, member.Seat.Number, Page, Reason) { At = act.At, By = act.Actor };
+        if (member.Refusal is { } early)
+        {
+            return early;
+        }
+
+        if (evaluation is not { MarksBlind: true } || !BlindScoringRules.IsBlindFor(evaluation, member.Seat))
+        {
+            return EvaluationRefusal.NamesKnown;
+        }
+
+        if (Page is not { Paper: >= 0 and < OpenedBidFileReader.MaximumFiles, Page: null or (>= 1 and <= MaximumPage) })
+        {
+            return EvaluationRefusal.PageUnknown;
+        }
+
+        var isInBlindPart = BlindCodeAssigner.CodesOf(act.Tender, act.Lot)
+            .Any(code => EvaluationViews.PartsOf(act.Lot, code.Bidder)
+                .Any(part => part.Part == BlindCodeAssigner.Part && part.Content == Page.Content));
+        if (!isInBlindPart || evaluation.Covered.Length >= MaximumCovered)
+        {
+            return EvaluationRefusal.PageUnknown;
+        }
+
+        // If the page is already masked, succeed without a new event, so that two members can report the same page.
+        if (evaluation.Covered.Contains(Page))
+        {
+            return ImmutableArray<TenderEvent>.Empty;
+        }
+
+        return new PageCovered(act.Id, member.Seat.Number, Page, Reason) { At = act.At, By = act.Actor };
     }
 }
 

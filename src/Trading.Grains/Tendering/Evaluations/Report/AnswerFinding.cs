@@ -35,14 +35,29 @@ public sealed record AnswerFinding(LotId Lot, string Finding, string Text) : Com
         }
 
         var changedAlerts = ExternalAlerts.IfChanged(act.Lot, Alerts);
-        var finding = (isQuestion ? SupervisionRules.RequestsAsFindings(act.Lot.Evaluation!) : AnswerableFindings(act.Tender, act.Lot.With(changedAlerts)))
-            .FirstOrDefault(one => one.Id == Finding);
-        var refusal = finding is { Member: null } ? MemberCommandContext.CheckLeader(act.Lot.Evaluation!, member.Seat)
-            : finding is null ? EvaluationRefusal.FindingUnknown
-            : finding.Member != member.Seat.Number ? EvaluationRefusal.FindingOfAnother.With("member", finding.Member.Value)
-            : null;
-        return refusal is not null ? refusal
-            : new FindingAnswered(act.Id, Finding, member.Seat.Number, Text) { At = act.At, By = act.Actor, Alerts = changedAlerts };
+        var answerable = isQuestion
+            ? SupervisionRules.RequestsAsFindings(act.Lot.Evaluation!)
+            : AnswerableFindings(act.Tender, act.Lot.With(changedAlerts));
+        if (answerable.FirstOrDefault(one => one.Id == Finding) is not { } finding)
+        {
+            return EvaluationRefusal.FindingUnknown;
+        }
+
+        if (finding.Member is null
+            && MemberCommandContext.CheckLeader(act.Lot.Evaluation!, member.Seat) is { } notLeader)
+        {
+            return notLeader;
+        }
+
+        if (finding.Member is { } addressee && addressee != member.Seat.Number)
+        {
+            return EvaluationRefusal.FindingOfAnother.With("member", addressee);
+        }
+
+        return new FindingAnswered(act.Id, Finding, member.Seat.Number, Text)
+        {
+            At = act.At, By = act.Actor, Alerts = changedAlerts,
+        };
     }
 
     private static IEnumerable<EvaluationFinding> AnswerableFindings(Tender tender, Lot lot) =>

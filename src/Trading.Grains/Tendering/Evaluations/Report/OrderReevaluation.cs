@@ -24,25 +24,61 @@ public sealed record OrderReevaluation(LotId Lot, string Cause, string Reason, i
         var lot = act.Lot;
         var cause = ReevaluationRules.CausesOf(act.Tender).FirstOrDefault(one => one.Id == Cause);
         var isAnnounced = lot.Award.Published is not null;
-        var refusal = AwardLifecycle.Check(act, AwardStep.Reevaluate) is { } held ? held
-            : cause is null ? ReevaluationRules.RefuseUnknownCause(act.Tender, Cause)
-            : lot.Terms!.Evaluation.HasTwoOpenings ? EvaluationRefusal.PricesKnown
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : Decision is not null && !SuspensionRules.IsValidNoticeNumber(Decision) ? TenderRefusal.TextMalformed
-            : isAnnounced && Decision is null && !IsAnswered(act.Tender, lot, Objection) ? EvaluationRefusal.ResultAnnounced
-            : Scope?.Check(act.Tender, lot, cause) ?? (isAnnounced ? ResultWithdrawalRules.Check(act, Objection) : null);
-        if (refusal is not null)
+        if (AwardLifecycle.Check(act, AwardStep.Reevaluate) is { } held)
         {
-            return refusal;
+            return held;
+        }
+
+        if (cause is null)
+        {
+            return ReevaluationRules.RefuseUnknownCause(act.Tender, Cause);
+        }
+
+        var terms = lot.Terms!;
+        if (terms.Evaluation.HasTwoOpenings)
+        {
+            return EvaluationRefusal.PricesKnown;
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (Decision is not null && !SuspensionRules.IsValidNoticeNumber(Decision))
+        {
+            return TenderRefusal.TextMalformed;
+        }
+
+        // A published result is reopened only after a complaint decision or an answered objection.
+        if (isAnnounced && Decision is null && !IsAnswered(act.Tender, lot, Objection))
+        {
+            return EvaluationRefusal.ResultAnnounced;
+        }
+
+        if (Scope?.Check(act.Tender, lot, cause) is { } invalidScope)
+        {
+            return invalidScope;
+        }
+
+        if (isAnnounced && ResultWithdrawalRules.Check(act, Objection) is { } unproven)
+        {
+            return unproven;
         }
 
         // Repeating a whole blind evaluation needs a new committee, because the original members now know which bidder
         // each anonymous code stands for.
-        var isNew = cause!.IsNew || lot.Terms!.IsBlind == true && Scope is null;
+        var isNew = cause.IsNew || terms.IsBlind == true && Scope is null;
         var order = new ReevaluationOrder(cause.Id, cause.Source, isNew, Reason, Objection, Decision) { Scope = Scope };
-        return isAnnounced
-            ? new ResultWithdrawn(act.Id, order) { IsUnproven = ResultWithdrawalRules.IsProofMissing(act, Objection), At = act.At, By = act.Actor }
-            : new ReevaluationOrdered(act.Id, order) { At = act.At, By = act.Actor };
+        if (isAnnounced)
+        {
+            return new ResultWithdrawn(act.Id, order)
+            {
+                IsUnproven = ResultWithdrawalRules.IsProofMissing(act, Objection), At = act.At, By = act.Actor,
+            };
+        }
+
+        return new ReevaluationOrdered(act.Id, order) { At = act.At, By = act.Actor };
     }
 
     private static bool IsAnswered(Tender tender, Lot lot, int? objection) =>

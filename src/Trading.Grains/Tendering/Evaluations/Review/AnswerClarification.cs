@@ -36,8 +36,8 @@ public sealed record AnswerClarification(LotId Lot, SignedText Statement, string
             return refusal;
         }
 
-        var asked = act.Lot.Evaluation?.Clarifications.FirstOrDefault(
-            one => one.Asked.Number == read.Record.Number && one.Asked.Bidder == act.Actor.Party && one.Answered is null);
+        var asked = act.Lot.Evaluation?.Clarifications.FirstOrDefault(one =>
+            one.Asked.Number == read.Record.Number && one.Asked.Bidder == act.Actor.Party && one.Answered is null);
         if (asked is null)
         {
             return EvaluationRefusal.ClarificationUnknown;

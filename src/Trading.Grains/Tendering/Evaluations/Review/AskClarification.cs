@@ -27,8 +27,11 @@ public sealed record AskClarification(
     {
         // The committee cannot ask a bidder for clarification while the bids are being scored anonymously.
         var member = act.Lot.Evaluation?.IsBlind == true
-            ? MemberCommandContext.Of(act, MemberCommandContext.CheckText(Text), EvaluationStage.Review, EvaluationStage.Summary)
-            : MemberCommandContext.Of(act, MemberCommandContext.CheckText(Text), EvaluationStage.Review, EvaluationStage.Scoring, EvaluationStage.Summary);
+            ? MemberCommandContext.Of(
+                act, MemberCommandContext.CheckText(Text), EvaluationStage.Review, EvaluationStage.Summary)
+            : MemberCommandContext.Of(
+                act, MemberCommandContext.CheckText(Text),
+                EvaluationStage.Review, EvaluationStage.Scoring, EvaluationStage.Summary);
         if (member.Refusal is { } early)
         {
             return early;
@@ -36,21 +39,46 @@ public sealed record AskClarification(
 
         var evaluation = act.Lot.Evaluation!;
         var minutes = new Rational((Until - act.At).Ticks, TimeSpan.TicksPerMinute);
-        var time = CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(EvaluationThresholdIds.ClarificationMinutes, minutes);
+        var time = CommitteeRules.RulePackOf(act.Tender, act.Lot)
+            .Check(EvaluationThresholdIds.ClarificationMinutes, minutes);
         var corrected = ConfirmsPrice == true && evaluation.Stage == EvaluationStage.Review
             ? PriceCorrectionRules.PriceOf(act.Tender, act.Lot, Bidder) : null;
-        var refusal = MemberCommandContext.CheckLeader(evaluation, member.Seat)
-            ?? (!PreliminaryReviewRules.IsReviewed(act, Bidder.Value) ? EvaluationRefusal.BidUnknown.With("bidder", Bidder)
-            : !time.IsKept ? EvaluationRefusal.ClarificationTime
-            : evaluation.Clarifications.Length >= MaximumClarifications ? EvaluationRefusal.TooManyClarifications
-            : ConfirmsPrice == true && corrected is null ? PriceCorrectionRules.WithArticle(act.Tender, EvaluationRefusal.CorrectionUnknown)
-                : ConfirmsPrice == true ? PriceCorrectionDecisions.CheckConfirmationRequest(act.Tender, act.Lot, Bidder)
-            : null);
-        return refusal is not null ? refusal
-            : new ClarificationAsked(act.Id, evaluation.Clarifications.Length + 1, Bidder, Text, Until, AboutPrice, corrected)
-            {
-                At = act.At, By = act.Actor,
-            };
+        if (MemberCommandContext.CheckLeader(evaluation, member.Seat) is { } notLeader)
+        {
+            return notLeader;
+        }
+
+        if (!PreliminaryReviewRules.IsReviewed(act, Bidder.Value))
+        {
+            return EvaluationRefusal.BidUnknown.With("bidder", Bidder);
+        }
+
+        if (!time.IsKept)
+        {
+            return EvaluationRefusal.ClarificationTime;
+        }
+
+        if (evaluation.Clarifications.Length >= MaximumClarifications)
+        {
+            return EvaluationRefusal.TooManyClarifications;
+        }
+
+        if (ConfirmsPrice == true && corrected is null)
+        {
+            return PriceCorrectionRules.WithArticle(act.Tender, EvaluationRefusal.CorrectionUnknown);
+        }
+
+        if (ConfirmsPrice == true
+            && PriceCorrectionDecisions.CheckConfirmationRequest(act.Tender, act.Lot, Bidder) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var number = evaluation.Clarifications.Length + 1;
+        return new ClarificationAsked(act.Id, number, Bidder, Text, Until, AboutPrice, corrected)
+        {
+            At = act.At, By = act.Actor,
+        };
     }
 }
 

@@ -39,13 +39,13 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
 
         if (evaluation.Seats.Any(seat => seat.Reviewed is null))
         {
-            return EvaluationRefusal.ReviewsMissing.With("found", evaluation.Seats.Count(seat => seat.Reviewed is not null));
+            return EvaluationRefusal.ReviewsMissing
+                .With("found", evaluation.Seats.Count(seat => seat.Reviewed is not null));
         }
 
         // Refuses if a member signed an outdated review matrix. A requirement row can be added after signing, such as
         // the credit check on the day that its law takes effect.
-        if (act.Terms.RequiresReviewMatrix == true && ReviewMatrixRules.CommitteeRows(act.Tender, act.Lot) is var rows
-            && evaluation.Seats.FirstOrDefault(seat => ReviewMatrixRules.VerdictsOn(rows, seat.Reviewed!.Statement) is null) is { } outdated)
+        if (act.Terms.RequiresReviewMatrix == true && FindOutdatedReviewer(act, evaluation) is { } outdated)
         {
             return EvaluationRefusal.ReviewMatrixDiffers.With("member", outdated.Number);
         }
@@ -57,49 +57,114 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
                 .Select(bid => bid.Bidder)
                 .Where(bidder => rejections.All(one => one.Bidder != bidder)));
         var byPack = evaluation.Talks is null ? ShortlistRules.CheckMinimumSize(act.Tender, conforming)
-            : TenderTimeLimitCalculator.FindRulePack(act.Tender).CheckSuppliers(conforming, areLastOffers: true, act.Terms.Talks?.TwoSuffice);
-        var competes = byPack ?? CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(EvaluationThresholdIds.CompetingBids, conforming);
+            : TenderTimeLimitCalculator.FindRulePack(act.Tender)
+                .CheckSuppliers(conforming, areLastOffers: true, act.Terms.Talks?.TwoSuffice);
+        var competes = byPack
+            ?? CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(EvaluationThresholdIds.CompetingBids, conforming);
         var entrants = BidScreening.Refill(act.Tender, act.Lot, rejections);
         var competition = entrants.IsEmpty ? Competition : null;
-        var refusal = rejections.FirstOrDefault(one => !HadChanceToClarify(evaluation, one.Bidder, act.At)) is { } unclarified
-                ? EvaluationRefusal.ClarificationNotGiven.With("bidder", unclarified.Bidder)
-            : AbnormallyLowPriceRules.Check(
-                act.Tender, act.Lot, rejections, conforming > 0 && competition is not { IsSufficient: false }, act.At) is { } lowPriceRefusal ? lowPriceRefusal
-            : PriceCorrectionDecisions.Due(act.Tender, act.Lot).FirstOrDefault() is { } undecided
-                ? EvaluationRefusal.CorrectionUndecided.With("bidder", undecided.Bidder)
-            : PriceCorrectionRules.Check(act.Tender, act.Lot, rejections) is { } open ? open
-            : CreditCheckRules.CheckReview(act.Tender, act.Lot, rejections, act.At) is { } creditRefusal ? creditRefusal
-            : !entrants.IsEmpty ? null
-            : !competes.IsKept && !EnquiryRules.IsValidText(competition?.Reasons) ? EvaluationRefusal.CompetitionNotArgued.With("conforming", conforming)
-            : competes.IsKept && competition is not null ? EvaluationRefusal.CompetitionNotAsked
-            : competition is { IsSufficient: true }
-                && (byPack
-                    ?? CommitteeRules.RulePackOf(act.Tender, act.Lot)
-                        .CheckIfDefined(EvaluationThresholdIds.ConformingBids, conforming)) is { IsKept: false } few
-                ? EvaluationRefusal.TooFewConform with { Article = few.Article }
-            : competition is { IsSufficient: true } && act.Terms.Reservation is not null
-                ? EvaluationRefusal.TooFewConform with { Article = $"{SmeReservation.Source} 第十条" }
-            // The review waits for bid checking to finish, because price corrections are not known until then.
-            : BidCheckRules.IsAwaitedByReview(act.Lot, act.At) ? EvaluationRefusal.ClearingAwaited
-            : CommitteeAlerts.DueInReview(act.Tender, act.Lot.With(Alerts)) is { } sign
-                ? EvaluationRefusal.SignUnanswered.With("finding", sign.Id)
-            : null;
-        if (refusal is null && !entrants.IsEmpty)
+        var hasBidsToRank = conforming > 0 && competition is not { IsSufficient: false };
+        if (CheckRejections(act, evaluation, rejections, hasBidsToRank) is { } unsettled)
+        {
+            return unsettled;
+        }
+
+        if (!entrants.IsEmpty)
         {
             return new EntrantsAdded(act.Id, rejections, entrants) { At = act.At, By = act.Actor };
         }
 
-        var corrections = PriceCorrectionRules.Confirmed(act.Tender, act.Lot).RemoveAll(one => rejections.Any(rejected => rejected.Bidder.Value == one.Bidder));
-        refusal ??= competition is { IsSufficient: false } ? null : FigureRules.CheckComplete(act.Tender, act.Lot);
-        return refusal is not null ? refusal
-            : StepMethodRules.Complete(
-                act.Tender,
-                act.Lot,
-                new ReviewClosed(act.Id, rejections, conforming, competition, corrections.IsEmpty ? null : corrections)
-                {
-                    At = act.At, By = act.Actor, Denials = PreliminaryReviewRules.DenialsOf(act.Tender, act.Lot, rejections),
-                    Alerts = ExternalAlerts.IfChanged(act.Lot, Alerts),
-                });
+        if (!competes.IsKept && !EnquiryRules.IsValidText(competition?.Reasons))
+        {
+            return EvaluationRefusal.CompetitionNotArgued.With("conforming", conforming);
+        }
+
+        if (competes.IsKept && competition is not null)
+        {
+            return EvaluationRefusal.CompetitionNotAsked;
+        }
+
+        if (competition is { IsSufficient: true } && CheckConformingMinimum(act, byPack, conforming) is { } tooFew)
+        {
+            return tooFew;
+        }
+
+        // The review waits for bid checking to finish, because price corrections are not known until then.
+        if (BidCheckRules.IsAwaitedByReview(act.Lot, act.At))
+        {
+            return EvaluationRefusal.ClearingAwaited;
+        }
+
+        if (CommitteeAlerts.DueInReview(act.Tender, act.Lot.With(Alerts)) is { } sign)
+        {
+            return EvaluationRefusal.SignUnanswered.With("finding", sign.Id);
+        }
+
+        var corrections = PriceCorrectionRules.Confirmed(act.Tender, act.Lot)
+            .RemoveAll(one => rejections.Any(rejected => rejected.Bidder.Value == one.Bidder));
+        if (competition is not { IsSufficient: false }
+            && FigureRules.CheckComplete(act.Tender, act.Lot) is { } incomplete)
+        {
+            return incomplete;
+        }
+
+        return StepMethodRules.Complete(
+            act.Tender,
+            act.Lot,
+            new ReviewClosed(act.Id, rejections, conforming, competition, corrections.IsEmpty ? null : corrections)
+            {
+                At = act.At, By = act.Actor,
+                Denials = PreliminaryReviewRules.DenialsOf(act.Tender, act.Lot, rejections),
+                Alerts = ExternalAlerts.IfChanged(act.Lot, Alerts),
+            });
+    }
+
+    private static Seat? FindOutdatedReviewer(LotCommandContext act, Evaluation evaluation)
+    {
+        var rows = ReviewMatrixRules.CommitteeRows(act.Tender, act.Lot);
+        return evaluation.Seats.FirstOrDefault(
+            seat => ReviewMatrixRules.VerdictsOn(rows, seat.Reviewed!.Statement) is null);
+    }
+
+    /// <summary>Refuses while a clarification, low price, price correction or credit check is unsettled.</summary>
+    private static Refusal? CheckRejections(
+        LotCommandContext act, Evaluation evaluation, ImmutableArray<Rejection> rejections, bool hasBidsToRank)
+    {
+        if (rejections.FirstOrDefault(one => !HadChanceToClarify(evaluation, one.Bidder, act.At)) is { } unclarified)
+        {
+            return EvaluationRefusal.ClarificationNotGiven.With("bidder", unclarified.Bidder);
+        }
+
+        if (AbnormallyLowPriceRules.Check(act.Tender, act.Lot, rejections, hasBidsToRank, act.At) is { } lowPrice)
+        {
+            return lowPrice;
+        }
+
+        if (PriceCorrectionDecisions.Due(act.Tender, act.Lot).FirstOrDefault() is { } undecided)
+        {
+            return EvaluationRefusal.CorrectionUndecided.With("bidder", undecided.Bidder);
+        }
+
+        return PriceCorrectionRules.Check(act.Tender, act.Lot, rejections)
+            ?? CreditCheckRules.CheckReview(act.Tender, act.Lot, rejections, act.At);
+    }
+
+    /// <summary>Refuses the committee's finding of sufficient competition where the law does not allow it.</summary>
+    private static Refusal? CheckConformingMinimum(LotCommandContext act, LimitCheck? byPack, int conforming)
+    {
+        var minimum = byPack ?? CommitteeRules.RulePackOf(act.Tender, act.Lot)
+            .CheckIfDefined(EvaluationThresholdIds.ConformingBids, conforming);
+        if (minimum is { IsKept: false } few)
+        {
+            return EvaluationRefusal.TooFewConform with { Article = few.Article };
+        }
+
+        if (act.Terms.Reservation is not null)
+        {
+            return EvaluationRefusal.TooFewConform with { Article = $"{SmeReservation.Source} 第十条" };
+        }
+
+        return null;
     }
 
     private static bool HadChanceToClarify(Evaluation evaluation, PartyId bidder, DateTimeOffset now) =>

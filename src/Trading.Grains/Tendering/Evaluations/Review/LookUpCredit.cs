@@ -33,16 +33,36 @@ public sealed record LookUpCredit(LotId Lot, ImmutableArray<CreditAnswer> Answer
         var seat = act.Lot.Stage == LotStage.Evaluating && CreditCheckRules.IsCheckedByCommittee(act.Tender)
             ? MemberCommandContext.SeatOf(act.Lot, act.Actor)
             : null;
-        var refusal = (seat is not null ? MemberCommandContext.Of(act, null, EvaluationStage.Review).Refusal
-                : act.Actor.Role == Role.Expert ? TenderRefusal.NotCommitteeMember : null)
-            ?? (answers.IsEmpty || answers.Any(answer => answer is null) || answers.DistinctBy(answer => answer.Bidder).Count() != answers.Length
-                    ? EvaluationRefusal.CreditMalformed
-                : answers.FirstOrDefault(answer => !CreditCheckRules.IsOpened(act.Lot, answer.Bidder)) is { } unknown
-                    ? EvaluationRefusal.BidUnknown.With("bidder", unknown.Bidder)
-                : answers.FirstOrDefault(answer => FindInvalidField(act.Lot, answer) is not null) is { } wrong
-                    ? EvaluationRefusal.CreditMalformed.With("bidder", wrong.Bidder).With("field", FindInvalidField(act.Lot, wrong))
-                : null);
-        return refusal is not null ? refusal : new CreditLookedUp(act.Id, seat?.Number, answers) { At = act.At, By = act.Actor };
+        if (seat is not null && MemberCommandContext.Of(act, null, EvaluationStage.Review).Refusal is { } early)
+        {
+            return early;
+        }
+
+        if (seat is null && act.Actor.Role == Role.Expert)
+        {
+            return TenderRefusal.NotCommitteeMember;
+        }
+
+        if (answers.IsEmpty
+            || answers.Any(answer => answer is null)
+            || answers.DistinctBy(answer => answer.Bidder).Count() != answers.Length)
+        {
+            return EvaluationRefusal.CreditMalformed;
+        }
+
+        if (answers.FirstOrDefault(answer => !CreditCheckRules.IsOpened(act.Lot, answer.Bidder)) is { } unknown)
+        {
+            return EvaluationRefusal.BidUnknown.With("bidder", unknown.Bidder);
+        }
+
+        if (answers.FirstOrDefault(answer => FindInvalidField(act.Lot, answer) is not null) is { } wrong)
+        {
+            return EvaluationRefusal.CreditMalformed
+                .With("bidder", wrong.Bidder)
+                .With("field", FindInvalidField(act.Lot, wrong));
+        }
+
+        return new CreditLookedUp(act.Id, seat?.Number, answers) { At = act.At, By = act.Actor };
     }
 
     private static string? FindInvalidField(Lot lot, CreditAnswer answer)
@@ -52,7 +72,8 @@ public sealed record LookUpCredit(LotId Lot, ImmutableArray<CreditAnswer> Answer
             return "at";
         }
 
-        if (answer.Page is null != answer.Missing is not null)
+        // A check has either a saved page or a reason why there is none, and never both.
+        if ((answer.Page is null) == (answer.Missing is null))
         {
             return "page";
         }

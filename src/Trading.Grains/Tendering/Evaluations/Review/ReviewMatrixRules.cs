@@ -87,7 +87,8 @@ internal static class ReviewMatrixRules
     /// </summary>
     public static Refusal? Check(ReviewMatrix matrix, MatrixVerdicts verdicts)
     {
-        var (rows, bidders) = (matrix.Rows.Select(row => row.Id).ToHashSet(), matrix.Bidders.Select(bidder => bidder.Value).ToHashSet());
+        var rows = matrix.Rows.Select(row => row.Id).ToHashSet();
+        var bidders = matrix.Bidders.Select(bidder => bidder.Value).ToHashSet();
         var reasoned = verdicts.Failed.Concat(verdicts.Passed).ToArray();
         var cells = reasoned.Select(cell => (cell.Bidder, cell.Row)).ToHashSet();
         if (verdicts.Rows != matrix.RowsSm3 || verdicts.Bids != matrix.BidsSm3)
@@ -105,10 +106,12 @@ internal static class ReviewMatrixRules
             return EvaluationRefusal.GroundUnknown.With("ground", unknown.Row);
         }
 
-        return (from row in matrix.Rows
+        var unexplainedPasses =
+            from row in matrix.Rows
             from bidder in row.Flagged
             where !cells.Contains((bidder.Value, row.Id))
-            select EvaluationRefusal.PassReasonMissing.With("bidder", bidder).With("row", row.Id)).FirstOrDefault();
+            select EvaluationRefusal.PassReasonMissing.With("bidder", bidder).With("row", row.Id);
+        return unexplainedPasses.FirstOrDefault();
     }
 
     /// <summary>

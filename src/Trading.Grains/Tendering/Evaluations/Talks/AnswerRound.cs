@@ -27,12 +27,37 @@ public sealed record AnswerRound(LotId Lot, SignedText Statement, string Certifi
                 ("tender", record.Tender == act.Tender.Id.Value),
                 ("lot", record.Lot == act.Id.Value),
                 ("bidder", record.Bidder == supplier.Value))
-            ?? (!talks!.AwaitedSuppliers().Contains(supplier) || record.Round != talks.Rounds.Length ? EvaluationRefusal.RoundUnknown
-                : act.At >= talks.Rounds[^1].Opened.Until ? EvaluationRefusal.RoundOver.With("until", UtcText.Of(talks.Rounds[^1].Opened.Until))
-                : record.Changes != talks.Changes.Length ? EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length)
-                : AnswerFile.Check(record.Files, Files));
-        return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)
-            : new RoundAnswered(act.Id, supplier, Statement, Certificate, record.Files.IsEmpty ? null : Files) { At = act.At, By = act.Actor };
+            ?? CheckResponse(act, talks!, record);
+        if (refusal is not null)
+        {
+            return NegotiationRules.Cite(act.Tender, refusal);
+        }
+
+        return new RoundAnswered(act.Id, supplier, Statement, Certificate, record.Files.IsEmpty ? null : Files)
+        {
+            At = act.At, By = act.Actor,
+        };
+    }
+
+    private Refusal? CheckResponse(LotCommandContext act, Talks talks, ResponseRecord record)
+    {
+        if (!talks.AwaitedSuppliers().Contains(act.Actor.Party) || record.Round != talks.Rounds.Length)
+        {
+            return EvaluationRefusal.RoundUnknown;
+        }
+
+        var until = talks.Rounds[^1].Opened.Until;
+        if (act.At >= until)
+        {
+            return EvaluationRefusal.RoundOver.With("until", UtcText.Of(until));
+        }
+
+        if (record.Changes != talks.Changes.Length)
+        {
+            return EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length);
+        }
+
+        return AnswerFile.Check(record.Files, Files);
     }
 }
 

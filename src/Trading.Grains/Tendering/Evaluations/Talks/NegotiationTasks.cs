@@ -28,12 +28,8 @@ internal static class NegotiationTasks
         if (evaluation.Stage == EvaluationStage.OfferRelease
             && NegotiationRules.Unreleased(tender, lot).Contains(supplier))
         {
-            return
-            [
-                Task(
-                    tender, lot, "release_last_offer", NegotiationCitations.LastOffers,
-                    NegotiationRules.ReleaseEnds(tender, lot))
-            ];
+            var until = NegotiationRules.ReleaseEnds(tender, lot);
+            return [Task(tender, lot, "release_last_offer", NegotiationCitations.LastOffers, until)];
         }
 
         return [];

@@ -20,22 +20,47 @@ public sealed record OpenRound(LotId Lot, ImmutableArray<TalkLetter> Letters, Da
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var malformed = Letters.IsDefault || Letters.Any(letter => !EnquiryRules.IsValidText(letter?.Text)) ? TenderRefusal.TextMalformed : null;
+        var malformed = Letters.IsDefault || Letters.Any(letter => !EnquiryRules.IsValidText(letter?.Text))
+            ? TenderRefusal.TextMalformed
+            : null;
         if (NegotiationRules.CheckChair(act, malformed, EvaluationStage.Talks) is { } early)
         {
             return early;
         }
 
         var (talks, remaining) = (act.Lot.Evaluation!.Talks!, NegotiationRules.Remaining(act.Tender, act.Lot));
-        var refusal = NegotiationRules.CheckNothingPending(act)
-            ?? (Letters.FirstOrDefault(letter => talks.Out(letter.Bidder) is not null) is { } gone ? EvaluationRefusal.SupplierLeft.With("bidder", gone.Bidder)
-                : Letters.Length != remaining.Length
-                    || !remaining.ToHashSet().SetEquals(Letters.Select(letter => letter.Bidder))
-                    ? EvaluationRefusal.ChancesUnequal
-                : talks.Rounds.Length >= RecordLimits.TalkRounds ? EvaluationRefusal.TooManyRounds
-                : NegotiationRules.CheckTime(act, Until));
-        return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)
-            : new RoundOpened(act.Id, talks.Rounds.Length + 1, talks.Changes.Length, Letters, Until) { At = act.At, By = act.Actor };
+        var refusal = NegotiationRules.CheckNothingPending(act) ?? CheckRound();
+        if (refusal is not null)
+        {
+            return NegotiationRules.Cite(act.Tender, refusal);
+        }
+
+        return new RoundOpened(act.Id, talks.Rounds.Length + 1, talks.Changes.Length, Letters, Until)
+        {
+            At = act.At, By = act.Actor,
+        };
+
+        Refusal? CheckRound()
+        {
+            if (Letters.FirstOrDefault(letter => talks.Out(letter.Bidder) is not null) is { } gone)
+            {
+                return EvaluationRefusal.SupplierLeft.With("bidder", gone.Bidder);
+            }
+
+            var hasOneLetterPerSupplier = Letters.Length == remaining.Length
+                && remaining.ToHashSet().SetEquals(Letters.Select(letter => letter.Bidder));
+            if (!hasOneLetterPerSupplier)
+            {
+                return EvaluationRefusal.ChancesUnequal;
+            }
+
+            if (talks.Rounds.Length >= RecordLimits.TalkRounds)
+            {
+                return EvaluationRefusal.TooManyRounds;
+            }
+
+            return NegotiationRules.CheckTime(act, Until);
+        }
     }
 }
 

@@ -35,17 +35,45 @@ public sealed record SealLastOffer(LotId Lot, SignedText Statement, string Certi
                 ("tender", record.Tender == act.Tender.Id.Value),
                 ("lot", record.Lot == act.Id.Value),
                 ("bidder", record.Bidder == supplier.Value))
-            ?? (talks!.Sealed.Any(one => one.Bidder == supplier) ? EvaluationRefusal.LastOfferMade
-                : talks.Called is { } called && (talks.IsClosed || act.At >= called.Until)
-                    ? EvaluationRefusal.LastOffersOver.With("until", UtcText.Of(called.Until))
-                : !IsAwaited(act.Lot, supplier) ? EvaluationRefusal.LastOfferNotAsked
-                : record.Changes != talks.Changes.Length ? EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length)
-                : Envelope is not null
-                    && (Envelope.Length is 0 or > MaximumEnvelope || !System.Buffers.Text.Base64.IsValid(Envelope))
-                    ? EvaluationRefusal.OfferEnvelopeMalformed
-                : null);
-        return refusal is not null ? NegotiationRules.Cite(act.Tender, refusal)
-            : new LastOfferSealed(act.Id, supplier, Statement, Certificate, Envelope) { At = act.At, By = act.Actor };
+            ?? CheckOffer(act, talks!, record);
+        if (refusal is not null)
+        {
+            return NegotiationRules.Cite(act.Tender, refusal);
+        }
+
+        return new LastOfferSealed(act.Id, supplier, Statement, Certificate, Envelope) { At = act.At, By = act.Actor };
+    }
+
+    private Refusal? CheckOffer(LotCommandContext act, Talks talks, LastOfferRecord record)
+    {
+        var supplier = act.Actor.Party;
+        if (talks.Sealed.Any(one => one.Bidder == supplier))
+        {
+            return EvaluationRefusal.LastOfferMade;
+        }
+
+        if (talks.Called is { } called && (talks.IsClosed || act.At >= called.Until))
+        {
+            return EvaluationRefusal.LastOffersOver.With("until", UtcText.Of(called.Until));
+        }
+
+        if (!IsAwaited(act.Lot, supplier))
+        {
+            return EvaluationRefusal.LastOfferNotAsked;
+        }
+
+        if (record.Changes != talks.Changes.Length)
+        {
+            return EvaluationRefusal.NeedsChanged.With("changes", talks.Changes.Length);
+        }
+
+        if (Envelope is not null
+            && (Envelope.Length is 0 or > MaximumEnvelope || !System.Buffers.Text.Base64.IsValid(Envelope)))
+        {
+            return EvaluationRefusal.OfferEnvelopeMalformed;
+        }
+
+        return null;
     }
 }
 
