@@ -45,17 +45,13 @@ public sealed record AnnulLot(LotId Lot, string Decision, string Reason) : LotCo
             return unproven;
         }
 
+        var annulled = new LotAnnulled(act.Id, Decision, Reason)
+        {
+            IsUnproven = ResultWithdrawalRules.IsProofMissing(act), At = act.At, By = act.Actor,
+        };
+        var article = TenderTimeLimitCalculator.FindRulePack(act.Tender).Article(WorksArticle, ProcurementArticle);
         return ImmutableArray.Create<TenderEvent>(
-            new LotAnnulled(act.Id, Decision, Reason)
-            {
-                IsUnproven = ResultWithdrawalRules.IsProofMissing(act),
-                At = act.At,
-                By = act.Actor
-            },
-            new LotFailed(
-                act.Id,
-                TenderTimeLimitCalculator.FindRulePack(act.Tender)
-                    .Article(WorksArticle, ProcurementArticle)) { At = act.At, By = act.Actor });
+            annulled, new LotFailed(act.Id, article) { At = act.At, By = act.Actor });
     }
 }
 

@@ -31,13 +31,8 @@ internal static class AuthorityReportRules
             return TenderRefusal.ReportFirst;
         }
 
-        if (TenderTimeLimitCalculator.ReportWaitingPeriod(tender, BeijingDay.StartOf(report.Day))
-            is { IsKept: true, NotBefore: { } from }
-            && at >= from)
-        {
-            return null;
-        }
-
-        return TenderRefusal.ReportFirst.With("reported", report.Day);
+        var waitingPeriod = TenderTimeLimitCalculator.ReportWaitingPeriod(tender, BeijingDay.StartOf(report.Day));
+        var hasEnded = waitingPeriod is { IsKept: true, NotBefore: { } from } && at >= from;
+        return hasEnded ? null : TenderRefusal.ReportFirst.With("reported", report.Day);
     }
 }

@@ -45,13 +45,15 @@ public sealed record AwardLot(
     /// <summary>Returns the reason why the ranking does not allow this winner, or null.</summary>
     internal static Refusal? CheckChoice(LotCommandContext act, PartyId winner)
     {
-        var (pack, isDelegated) = (TenderTimeLimitCalculator.FindRulePack(act.Tender), act.Terms.IsAwardDelegated == true);
+        var pack = TenderTimeLimitCalculator.FindRulePack(act.Tender);
+        var isDelegated = act.Terms.IsAwardDelegated == true;
         if (!TieRules.Order(act.Lot).Contains(winner))
         {
             return TenderRefusal.NotCandidate;
         }
 
-        if (!(isDelegated || pack.AlwaysTakesFirst || act.Tender.Registration!.StateControlled))
+        var mustTakeFirst = isDelegated || pack.AlwaysTakesFirst || act.Tender.Registration!.StateControlled;
+        if (!mustTakeFirst)
         {
             return null;
         }
@@ -90,7 +92,9 @@ public sealed record AwardLot(
 
         var pack = TenderTimeLimitCalculator.FindRulePack(act.Tender);
         var ranked = published.Result.Ranking.FirstOrDefault(one => one.Bid.Bidder == read.Record.Winner);
-        var renewal = RenewsNotice(act.Tender, act.Lot) ? pack.Due(RuleIds.Publicity, act.At, act.Tender.Law.Calendar) : null;
+        var renewal = RenewsNotice(act.Tender, act.Lot)
+            ? pack.Due(RuleIds.Publicity, act.At, act.Tender.Law.Calendar)
+            : null;
         // The published notice details describe the first-listed candidate, so they are reused only if that candidate
         // wins.
         var isDescribed = act.Lot.Award.PassedOver.IsEmpty && published.Candidates[0].Value == read.Record.Winner;
@@ -100,24 +104,47 @@ public sealed record AwardLot(
                 ("lot", read.Record.Lot == act.Id.Value),
                 ("price-fen", ranked is null || read.Record.PriceFen == ranked.Bid.Price.Fen))
             ?? AwardLifecycle.Check(act, AwardStep.Award, new PartyId(read.Record.Winner))
-            ?? (pack.AwardsAfterPublicity && act.At < published.Until ? TenderRefusal.PublicityRunning.With("until", UtcText.Of(published.Until))
+            ?? (pack.AwardsAfterPublicity && act.At < published.Until
+                ? TenderRefusal.PublicityRunning.With("until", UtcText.Of(published.Until))
                 : CheckChoice(act, new PartyId(read.Record.Winner)))
             ?? AuthorityReportRules.CheckAward(act.Tender, act.Lot, act.At)
             ?? BudgetRules.CheckAward(act.Tender, act.Lot, ranked!.Bid.Price)
             ?? CreditCheckRules.CheckAward(act.Tender, act.Lot, new PartyId(read.Record.Winner), Credit, act.At)
             ?? AwardRules.CheckNames(pack, CommitteeDisclosureNotice.Award, Committee)
-            ?? (renewal is null ? null
-                : renewal.NotBefore is null ? TimeLimitRefusal.Beyond(renewal)
-                : notice?.FindInvalidField() is { } field ? TenderRefusal.NameMissing.With("field", field)
-                : NoticeCompletenessRules.Check(act, notice));
-        return refusal is not null ? refusal : new LotAwarded(
+            ?? CheckRenewedNotice(act, renewal, notice);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        return new LotAwarded(
             act.Id, new PartyId(read.Record.Winner), ranked!.Bid.Price, Statement, Certificate, Committee, Credit)
-            {
-                NoticeUntil = renewal?.NotBefore?.ToUniversalTime(),
-                Notice = renewal is null ? null : notice,
-                At = act.At,
-                By = act.Actor,
-            };
+        {
+            NoticeUntil = renewal?.NotBefore?.ToUniversalTime(),
+            Notice = renewal is null ? null : notice,
+            At = act.At,
+            By = act.Actor,
+        };
+    }
+
+    private static Refusal? CheckRenewedNotice(LotCommandContext act, ClockCheck? renewal, ResultNotice? notice)
+    {
+        if (renewal is null)
+        {
+            return null;
+        }
+
+        if (renewal.NotBefore is null)
+        {
+            return TimeLimitRefusal.Beyond(renewal);
+        }
+
+        if (notice?.FindInvalidField() is { } field)
+        {
+            return TenderRefusal.NameMissing.With("field", field);
+        }
+
+        return NoticeCompletenessRules.Check(act, notice);
     }
 }
 

@@ -67,8 +67,9 @@ internal static class AwardTasks
     private static string? RemedyCommand(Tender tender, Lot lot, DateTimeOffset now)
     {
         var mayPassOver = AwardLifecycle.Allows(tender with { Stops = [] }, lot, AwardStep.PassOver, now);
-        if (AwardLifecycle.Allows(tender, lot, AwardStep.Reevaluate, now) && !lot.Terms!.Evaluation.HasTwoOpenings
-            && !(mayPassOver && IsAgainstBidder(tender, lot)))
+        var mayReevaluate = AwardLifecycle.Allows(tender, lot, AwardStep.Reevaluate, now)
+            && !lot.Terms!.Evaluation.HasTwoOpenings;
+        if (mayReevaluate && !(mayPassOver && IsAgainstBidder(tender, lot)))
         {
             return "order_reevaluation";
         }

@@ -49,12 +49,7 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
                 return TenderRefusal.ContractMissing;
             }
 
-            if (EnquiryRules.IsValidText(NoContract))
-            {
-                return null;
-            }
-
-            return TenderRefusal.ReasonMissing;
+            return EnquiryRules.IsValidText(NoContract) ? null : TenderRefusal.ReasonMissing;
         }
 
         if (act.Lot.Stage == LotStage.Awarded
@@ -121,9 +116,10 @@ public sealed record CloseRecord(LotId Lot, string? NoContract = null) : LotComm
             return TenderRefusal.BeyondCalendar.With("clock", EnquiryTimeLimitIds.FailureObjection);
         }
 
-        if (act.At < (end.TakenUntil ?? end.At))
+        var until = end.TakenUntil ?? end.At;
+        if (act.At < until)
         {
-            return TenderRefusal.ObjectionsRunning.With("until", UtcText.Of(end.TakenUntil ?? end.At));
+            return TenderRefusal.ObjectionsRunning.With("until", UtcText.Of(until));
         }
 
         return null;

@@ -23,12 +23,27 @@ public sealed record ConfirmWinner(LotId Lot, PartyId Winner) : LotCommand(Lot)
             return TenderRefusal.WrongStage.With("stage", act.Lot.Stage);
         }
 
-        var refusal = !WinnerConfirmation.Applies(act.Tender) ? TenderRefusal.NotOfThisMethod
-            : AwardLifecycle.Check(act with { Lot = due }, AwardStep.Publish) is { } blocked ? blocked
-            : WinnerConfirmation.DayOf(act.Tender, act.Lot) is not null ? TenderRefusal.NotedAlready
-            : WinnerConfirmation.TopCandidates(act.Tender, act.Lot).Contains(Winner) ? null
-            : TenderRefusal.NotFirstRanked with { Article = TenderRefusal.WinnerNotConfirmed.Article };
-        return refusal is not null ? refusal : new WinnerConfirmed(act.Id, Winner) { At = act.At, By = act.Actor };
+        if (!WinnerConfirmation.Applies(act.Tender))
+        {
+            return TenderRefusal.NotOfThisMethod;
+        }
+
+        if (AwardLifecycle.Check(act with { Lot = due }, AwardStep.Publish) is { } blocked)
+        {
+            return blocked;
+        }
+
+        if (WinnerConfirmation.DayOf(act.Tender, act.Lot) is not null)
+        {
+            return TenderRefusal.NotedAlready;
+        }
+
+        if (!WinnerConfirmation.TopCandidates(act.Tender, act.Lot).Contains(Winner))
+        {
+            return TenderRefusal.NotFirstRanked with { Article = TenderRefusal.WinnerNotConfirmed.Article };
+        }
+
+        return new WinnerConfirmed(act.Id, Winner) { At = act.At, By = act.Actor };
     }
 }
 

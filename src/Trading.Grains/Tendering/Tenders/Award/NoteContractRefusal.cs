@@ -40,14 +40,7 @@ public sealed record NoteContractRefusal(LotId Lot, ContractSide Side, string Re
     {
         var winner = act.Lot.Award.Awarded!.Winner;
         var isOwn = act.Actor.Role == (Side == ContractSide.Winner ? Role.Bidder : Role.Tenderee);
-        var refusal = act.Actor.Role == Role.Bidder && (!isOwn || act.Actor.Party != winner) ? TenderRefusal.PartyNotAllowed
-            : AwardLifecycle.Check(act, AwardStep.RefuseContract) is { } blocked ? blocked
-            : !Enum.IsDefined(Side) ? TenderRefusal.NameMissing.With("field", "side")
-            : !isOwn && PassOverGrounds.CheckSigningPeriod(act) is { } early ? early
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : Side == ContractSide.Winner ? AwardLifecycle.Check(act, AwardStep.PassOver)
-            : null;
-        if (refusal is not null)
+        if (CheckAllowed(act, winner, isOwn) is { } refusal)
         {
             return refusal;
         }
@@ -57,7 +50,10 @@ public sealed record NoteContractRefusal(LotId Lot, ContractSide Side, string Re
         {
             var article = pack.Article(TendereeArticle, TendereeProcurementArticle);
             return ImmutableArray.Create<TenderEvent>(
-                new ContractRefused(act.Id, Side, act.Tender.Registration!.Tenderee, Reason, article) { At = act.At, By = act.Actor },
+                new ContractRefused(act.Id, Side, act.Tender.Registration!.Tenderee, Reason, article)
+                {
+                    At = act.At, By = act.Actor,
+                },
                 new LotFailed(act.Id, article) { At = act.At, By = act.Actor });
         }
 
@@ -70,9 +66,44 @@ public sealed record NoteContractRefusal(LotId Lot, ContractSide Side, string Re
             return unproven;
         }
 
-        var refused = new ContractRefused(act.Id, Side, winner, Reason, pack.Article(WinnerArticle, WinnerProcurementArticle)) { At = act.At, By = act.Actor };
+        var winnerArticle = pack.Article(WinnerArticle, WinnerProcurementArticle);
+        var refused = new ContractRefused(act.Id, Side, winner, Reason, winnerArticle) { At = act.At, By = act.Actor };
         return new PassOverCandidate(act.Id, winner, Reason).Events(act, ground, proof).Insert(
-            0, ground == PassOverGround.ValidityEnded ? refused with { IsExcused = true, Article = BidValidity.Article(act.Tender) } : refused);
+            0,
+            ground == PassOverGround.ValidityEnded
+                ? refused with { IsExcused = true, Article = BidValidity.Article(act.Tender) }
+                : refused);
+    }
+
+    private Refusal? CheckAllowed(LotCommandContext act, PartyId winner, bool isOwn)
+    {
+        // Among the bidders, only the winner can record a refusal, and only its own.
+        if (act.Actor.Role == Role.Bidder && (!isOwn || act.Actor.Party != winner))
+        {
+            return TenderRefusal.PartyNotAllowed;
+        }
+
+        if (AwardLifecycle.Check(act, AwardStep.RefuseContract) is { } blocked)
+        {
+            return blocked;
+        }
+
+        if (!Enum.IsDefined(Side))
+        {
+            return TenderRefusal.NameMissing.With("field", "side");
+        }
+
+        if (!isOwn && PassOverGrounds.CheckSigningPeriod(act) is { } early)
+        {
+            return early;
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        return Side == ContractSide.Winner ? AwardLifecycle.Check(act, AwardStep.PassOver) : null;
     }
 
     private static GroundProof ProofOf(LotCommandContext act, PartyId winner, PassOverGround? ground) => act.Actor.Role switch

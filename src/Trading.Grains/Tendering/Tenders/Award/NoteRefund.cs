@@ -18,12 +18,23 @@ public sealed record NoteRefund(LotId Lot, BondOwners To, DateOnly Day) : LotCom
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var start = BondRefundRules.Awards(act.Lot).FirstOrDefault()?.Awarded.At ?? act.Lot.Failed?.At;
-        var refusal = start is null ? TenderRefusal.WrongStage.With("stage", act.Lot.Stage)
-            : Day < BeijingDay.Of(start.Value) || Day > BeijingDay.Of(act.At) ? TenderRefusal.DayImpossible
-            : BondRefundRules.Due(act.Tender, act.Lot).Any(one => one.To == To) ? null
-            : BondRefundRules.IsRecorded(act.Lot, To) ? TenderRefusal.NotedAlready
-            : TenderRefusal.NoBondAsked;
-        return refusal is not null ? refusal : new RefundNoted(act.Id, To, Day) { At = act.At, By = act.Actor };
+        if (start is null)
+        {
+            return TenderRefusal.WrongStage.With("stage", act.Lot.Stage);
+        }
+
+        if (Day < BeijingDay.Of(start.Value) || Day > BeijingDay.Of(act.At))
+        {
+            return TenderRefusal.DayImpossible;
+        }
+
+        var isDue = BondRefundRules.Due(act.Tender, act.Lot).Any(one => one.To == To);
+        if (!isDue)
+        {
+            return BondRefundRules.IsRecorded(act.Lot, To) ? TenderRefusal.NotedAlready : TenderRefusal.NoBondAsked;
+        }
+
+        return new RefundNoted(act.Id, To, Day) { At = act.At, By = act.Actor };
     }
 }
 

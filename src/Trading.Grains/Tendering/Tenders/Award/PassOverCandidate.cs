@@ -75,16 +75,39 @@ public sealed record PassOverCandidate(LotId Lot, PartyId Candidate, string Reas
     /// </summary>
     internal ImmutableArray<TenderEvent> Events(LotCommandContext act, PassOverGround? ground, GroundProof? proof)
     {
-        var passed = new CandidatePassedOver(act.Id, Candidate, Reason) { Ground = ground, Proof = proof, At = act.At, By = act.Actor };
+        var passed = new CandidatePassedOver(act.Id, Candidate, Reason)
+        {
+            Ground = ground, Proof = proof, At = act.At, By = act.Actor,
+        };
+        var failure = FailureArticle(act, ground, proof);
+        return failure is null ? [passed] : [passed, new LotFailed(act.Id, failure) { At = act.At, By = act.Actor }];
+    }
+
+    /// <summary>Returns the article under which the lot fails without this candidate; null if it continues.</summary>
+    private string? FailureArticle(LotCommandContext act, PassOverGround? ground, GroundProof? proof)
+    {
         var others = TieRules.Order(act.Lot).Remove(Candidate);
+        if (others.IsEmpty)
+        {
+            return TenderTimeLimitCalculator.FindRulePack(act.Tender)
+                .Article(NoCandidateArticle, NoCandidateProcurementArticle);
+        }
+
+        if (!act.Tender.Rules.HasStrictAwardSteps)
+        {
+            return null;
+        }
+
         var isVoid = ground == PassOverGround.Upheld || act.Lot.Award.ContractEnd?.IsCancelled == true
             || (ground == PassOverGround.Disqualified && proof is not null);
-        var failure = others.IsEmpty ? TenderTimeLimitCalculator.FindRulePack(act.Tender).Article(NoCandidateArticle, NoCandidateProcurementArticle)
-            : !act.Tender.Rules.HasStrictAwardSteps ? null
-            : isVoid && LeavesTooFew(act.Tender, act.Lot, Candidate) ? TooFewQualifiedArticle
-            : others.All(other => BidValidity.HasLapsed(act.Tender, act.Lot, other, BeijingDay.Of(act.At))) ? BidValidity.Article(act.Tender)
-            : null;
-        return failure is null ? [passed] : [passed, new LotFailed(act.Id, failure) { At = act.At, By = act.Actor }];
+        if (isVoid && LeavesTooFew(act.Tender, act.Lot, Candidate))
+        {
+            return TooFewQualifiedArticle;
+        }
+
+        var haveAllLapsed = others.All(
+            other => BidValidity.HasLapsed(act.Tender, act.Lot, other, BeijingDay.Of(act.At)));
+        return haveAllLapsed ? BidValidity.Article(act.Tender) : null;
     }
 
     /// <summary>

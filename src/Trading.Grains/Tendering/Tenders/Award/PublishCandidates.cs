@@ -44,12 +44,19 @@ public sealed record PublishCandidates(
         var skipped = LotAwardLimitRules.Skipped(act.Tender, act.Lot, completed.Result);
         if (LotAwardLimitRules.LeavesTooFew(act.Tender, act.Lot, completed.Result))
         {
-            return AwardLifecycle.Check(act, AwardStep.Publish) is { } blocked ? blocked
-                : BidScreening.RefillOrder(act.Tender, act.Lot, skipped) is { } order
-                    ? (Decision<TenderEvent>)new ReevaluationOrdered(act.Id, order) { At = act.At, By = act.Actor }
-                : ImmutableArray.Create<TenderEvent>(
-                    new CandidatesExhausted(act.Id, skipped) { At = act.At, By = act.Actor },
-                    new LotFailed(act.Id, LotLimit.Article) { At = act.At, By = act.Actor });
+            if (AwardLifecycle.Check(act, AwardStep.Publish) is { } blocked)
+            {
+                return blocked;
+            }
+
+            if (BidScreening.RefillOrder(act.Tender, act.Lot, skipped) is { } order)
+            {
+                return new ReevaluationOrdered(act.Id, order) { At = act.At, By = act.Actor };
+            }
+
+            return ImmutableArray.Create<TenderEvent>(
+                new CandidatesExhausted(act.Id, skipped) { At = act.At, By = act.Actor },
+                new LotFailed(act.Id, LotLimit.Article) { At = act.At, By = act.Actor });
         }
 
         var pack = TenderTimeLimitCalculator.FindRulePack(act.Tender);
@@ -66,18 +73,35 @@ public sealed record PublishCandidates(
         // would leave the lot stuck.
         var isLate = start?.Outcome == ClockOutcome.TooLate && act.Tender.Rules.HasStrictAwardSteps;
         var length = TenderTimeLimitCalculator.CheckPublicityPeriod(act.Tender, act.At, Until);
-        var refusal = new[] { start, length }.FirstOrDefault(check => check?.Outcome == ClockOutcome.BeyondCalendar) is { } beyond
-            ? TenderTimeLimitCalculator.Refuse(beyond, TenderRefusal.BeyondCalendar)
-            : determined < BeijingDay.Of(completed.At) || determined > BeijingDay.Of(act.At) ? TenderRefusal.DayImpossible
-            : CandidateDetails.Check(act.Tender, Details, completed.Result) is { } malformed ? malformed
-            : (start is null || isLate ? null : TenderTimeLimitCalculator.Refuse(start, TenderRefusal.PublicityTooLate))
-                ?? TenderTimeLimitCalculator.Refuse(length, TenderRefusal.PublicityTooShort)
-                    ?? TieRules.Check(act, Ties)
-                    ?? AwardRules.CheckNames(pack, CommitteeDisclosureNotice.Result, Committee)
-                    ?? (Notice?.FindInvalidField() is { } field
-                        ? TenderRefusal.NameMissing.With("field", field)
-                        : null);
-        refusal ??= AwardLifecycle.Check(act, AwardStep.Publish) ?? WinnerConfirmation.Check(act.Tender, act.Lot, act.Actor, act.At);
+        if (new[] { start, length }.FirstOrDefault(check => check?.Outcome == ClockOutcome.BeyondCalendar) is { } beyond
+            && TenderTimeLimitCalculator.Refuse(beyond, TenderRefusal.BeyondCalendar) is { } beyondCalendar)
+        {
+            return beyondCalendar;
+        }
+
+        if (determined < BeijingDay.Of(completed.At) || determined > BeijingDay.Of(act.At))
+        {
+            return TenderRefusal.DayImpossible;
+        }
+
+        if (CandidateDetails.Check(act.Tender, Details, completed.Result) is { } malformed)
+        {
+            return malformed;
+        }
+
+        if (start is not null
+            && !isLate
+            && TenderTimeLimitCalculator.Refuse(start, TenderRefusal.PublicityTooLate) is { } tooLate)
+        {
+            return tooLate;
+        }
+
+        var refusal = TenderTimeLimitCalculator.Refuse(length, TenderRefusal.PublicityTooShort)
+            ?? TieRules.Check(act, Ties)
+            ?? AwardRules.CheckNames(pack, CommitteeDisclosureNotice.Result, Committee)
+            ?? CheckNoticeFields()
+            ?? AwardLifecycle.Check(act, AwardStep.Publish)
+            ?? WinnerConfirmation.Check(act.Tender, act.Lot, act.Actor, act.At);
         if (refusal is not null)
         {
             return refusal;
@@ -87,20 +111,23 @@ public sealed record PublishCandidates(
         // the result as it was published instead of anonymising it again.
         var result = act.Tender.Rules.HidesSeatNumbers && act.Lot.Evaluation is not null
             ? EvaluationResultAnonymizer.Of(act.Lot, completed.Result) : completed.Result;
-        var published = new CandidatesPublished(
-            act.Id, result, CandidateListRules.Next(act.Tender, act.Lot, completed.Result, Ties), Until, Committee, Ties, determined, Notice)
-            {
-                IsUnconfirmed = WinnerConfirmation.IsMissing(act.Tender, act.Lot, act.Actor, act.At) ? true : null,
-                IsLate = isLate ? true : null,
-                IsRevised = isRevised ? true : null,
-                Reinstated = CandidateListRules.Reinstated(act.Tender, act.Lot) is [_, ..] reinstated ? reinstated : null,
-                Skipped = skipped.IsEmpty ? null : skipped,
-                At = act.At,
-                By = act.Actor,
-                Details = Details,
-            };
+        var candidates = CandidateListRules.Next(act.Tender, act.Lot, completed.Result, Ties);
+        var published = new CandidatesPublished(act.Id, result, candidates, Until, Committee, Ties, determined, Notice)
+        {
+            IsUnconfirmed = WinnerConfirmation.IsMissing(act.Tender, act.Lot, act.Actor, act.At) ? true : null,
+            IsLate = isLate ? true : null,
+            IsRevised = isRevised ? true : null,
+            Reinstated = CandidateListRules.Reinstated(act.Tender, act.Lot) is [_, ..] reinstated ? reinstated : null,
+            Skipped = skipped.IsEmpty ? null : skipped,
+            At = act.At,
+            By = act.Actor,
+            Details = Details,
+        };
         return NoticeCompletenessRules.Check(act, published) is { } gap ? gap : WinnerDetermined.Of(act, published);
     }
+
+    private Refusal? CheckNoticeFields() =>
+        Notice?.FindInvalidField() is { } field ? TenderRefusal.NameMissing.With("field", field) : null;
 }
 
 /// <summary>The order that the tenderee or committee chose for tied bids (并列的先后).</summary>

@@ -35,18 +35,50 @@ public sealed record ResultNotice(
     /// <summary>
     /// Returns the name of the first field that is missing or too long; null if all fields are valid.
     /// </summary>
-    internal string? FindInvalidField() =>
-        CheckContact(Purchaser, "purchaser") ?? (Agency is null ? null : CheckContact(Agency, "agency"))
-        ?? (!IsValidLine(WinnerAddress) ? "winner_address"
-            : Goods.IsDefaultOrEmpty || Goods.Length > GoodsLimit || Goods.Any(one => one is null || !one.IsValid()) ? "goods"
-            : AgencyFee is not null && !IsValidLine(AgencyFee) ? "agency_fee"
-            : OtherAddresses is not null && !EnquiryRules.IsValidText(OtherAddresses) ? "other_addresses"
-            : Declaration is null || EnquiryRules.IsValidText(Declaration) ? null : "declaration");
+    internal string? FindInvalidField()
+    {
+        if (!IsValidContact(Purchaser))
+        {
+            return "purchaser";
+        }
+
+        if (Agency is not null && !IsValidContact(Agency))
+        {
+            return "agency";
+        }
+
+        if (!IsValidLine(WinnerAddress))
+        {
+            return "winner_address";
+        }
+
+        if (Goods.IsDefaultOrEmpty || Goods.Length > GoodsLimit || Goods.Any(one => one is null || !one.IsValid()))
+        {
+            return "goods";
+        }
+
+        if (AgencyFee is not null && !IsValidLine(AgencyFee))
+        {
+            return "agency_fee";
+        }
+
+        if (OtherAddresses is not null && !EnquiryRules.IsValidText(OtherAddresses))
+        {
+            return "other_addresses";
+        }
+
+        if (Declaration is not null && !EnquiryRules.IsValidText(Declaration))
+        {
+            return "declaration";
+        }
+
+        return null;
+    }
 
     internal static bool IsValidLine(string? text) => text is { Length: > 0 and <= FieldLimit } && !text.Any(char.IsControl) && text.Trim().Length > 0;
 
-    private static string? CheckContact(ContactPlace? place, string name) =>
-        place is not null && IsValidLine(place.Address) && IsValidLine(place.Contact) ? null : name;
+    private static bool IsValidContact(ContactPlace? place) =>
+        place is not null && IsValidLine(place.Address) && IsValidLine(place.Contact);
 }
 
 /// <summary>An organisation's address and contact.</summary>

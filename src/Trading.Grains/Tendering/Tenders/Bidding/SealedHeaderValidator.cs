@@ -26,18 +26,7 @@ internal static class SealedHeaderValidator
                 return TenderRefusal.HeaderMalformed.With("part", part.Part).With("cause", cause);
             }
 
-            var meta = header.Meta;
-            var field = meta.Tender != act.Tender.Id.Value ? "tender"
-                : meta.Lot != act.Id.Value ? "lot"
-                : !string.Equals(meta.Part.ToString(), part.Part, StringComparison.OrdinalIgnoreCase) ? "part"
-                : meta.Bidder != act.Actor.Party.Value ? "bidder"
-                : meta.Version != statement.Version ? "version"
-                : meta.Opening != act.Notice.PolicySm3 ? "opening"
-                : meta.Release != SealRelease.Bidder ? "release"
-                : meta.Threshold != policy.Threshold.Needed || meta.Custodians != policy.Threshold.Total ? "threshold"
-                : part.Size <= header.Length ? "size"
-                : null;
-            if (field is not null)
+            if (FindMismatchedField(act, part, header, statement) is { } field)
             {
                 return TenderRefusal.HeaderDiffers.With("part", part.Part).With("field", field);
             }
@@ -61,6 +50,59 @@ internal static class SealedHeaderValidator
     /// deadline. Returns the default digest if the header cannot be read.
     /// </summary>
     public static Digest PlaintextDigestOf(SealedPart part) => Read(part.Header, out _)?.Meta.PlaintextDigest ?? default;
+
+    private static string? FindMismatchedField(
+        LotCommandContext act, SealedPart part, SealedHeader header, SubmitRecord statement)
+    {
+        var meta = header.Meta;
+        if (meta.Tender != act.Tender.Id.Value)
+        {
+            return "tender";
+        }
+
+        if (meta.Lot != act.Id.Value)
+        {
+            return "lot";
+        }
+
+        if (!string.Equals(meta.Part.ToString(), part.Part, StringComparison.OrdinalIgnoreCase))
+        {
+            return "part";
+        }
+
+        if (meta.Bidder != act.Actor.Party.Value)
+        {
+            return "bidder";
+        }
+
+        if (meta.Version != statement.Version)
+        {
+            return "version";
+        }
+
+        if (meta.Opening != act.Notice.PolicySm3)
+        {
+            return "opening";
+        }
+
+        if (meta.Release != SealRelease.Bidder)
+        {
+            return "release";
+        }
+
+        var threshold = act.Notice.Policy.Threshold;
+        if (meta.Threshold != threshold.Needed || meta.Custodians != threshold.Total)
+        {
+            return "threshold";
+        }
+
+        if (part.Size <= header.Length)
+        {
+            return "size";
+        }
+
+        return null;
+    }
 
     private static SealedHeader? Read(string? text, out string cause)
     {

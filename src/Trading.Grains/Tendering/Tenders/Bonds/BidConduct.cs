@@ -55,47 +55,102 @@ internal static class BidConductClassifier
     /// Classifies the bidder's conduct, which determines whether its deposit is refunded or forfeited. Also returns
     /// when that conduct occurred, if the refund deadline depends on it.
     /// </summary>
-    public static (BidConduct Conduct, DateTimeOffset? At) Of(Tender tender, Lot lot, Bid bid, Attribution? unopened, DateOnly today)
+    public static (BidConduct Conduct, DateTimeOffset? At) Of(
+        Tender tender, Lot lot, Bid bid, Attribution? unopened, DateOnly today)
     {
         var award = BondRefundRules.Awards(lot).LastOrDefault(one => one.Awarded.Winner == bid.Bidder);
-        var passed = FindDecisivePassOver(lot.PassOvers.Where(one => one.Candidate == bid.Bidder && !(one.At < award?.Awarded.At)));
-        var ground = passed?.Ground ?? (passed is not null && lot.Refusals.Any(one => one.Side == ContractSide.Winner && one.Party == bid.Bidder)
-            ? PassOverGround.ContractRefused : null);
+        var passed = FindDecisivePassOver(
+            lot.PassOvers.Where(one => one.Candidate == bid.Bidder && !(one.At < award?.Awarded.At)));
+        var ground = passed?.Ground
+            ?? (passed is not null
+                && lot.Refusals.Any(one => one.Side == ContractSide.Winner && one.Party == bid.Bidder)
+                ? PassOverGround.ContractRefused : null);
         var droppedOut = BidValidity.DroppedOutAt(lot, bid.Bidder)
             ?? (award is null ? BidValidity.ExpiredAfterRefusalAt(tender, lot, bid.Bidder, today) : null);
 
         // In government procurement, a winner that is awarded the lot while its bid is valid stays bound even after the
         // bid's validity period ends.
-        var bindingAward = award is not null && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement ? award.Awarded : null;
-        return ground switch
+        var bindingAward = award is not null && TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement
+            ? award.Awarded
+            : null;
+        if (bid.IsWithdrawn || unopened == Attribution.Platform)
         {
-            _ when bid.IsWithdrawn || unopened == Attribution.Platform => (BidConduct.Withdrawn, null),
-            _ when unopened is not null && AmendmentImpact.IsOutdated(tender, lot, bid.Bidder) => (BidConduct.Withdrawn, null),
-            // Do not blame a bidder for a malformed opening list (the bid summary read out at the opening) if the
-            // tender was amended after it sealed its bid. Before rules revision 8, an amendment could change the list's
-            // required format.
-            _ when unopened is not null && lot.Opening?.Verdicts?.VerdictOf(bid.Bidder)?.Cause == DecryptionFailureAttribution.OpeningListMalformed
-                && !tender.Notice!.IsCurrent(bid.SignedDocuments()) => (BidConduct.None, null),
-            _ when unopened == Attribution.Bidder || lot.Evaluation?.Talks?.Out(bid.Bidder) == TalkStanding.NotReleased => (BidConduct.Revoked, null),
-            _
-                when NegotiationRules.HasLeft(lot, bid.Bidder)
-                    || lot.Former.Any(one =>
-                        one.Evaluation?.Talks?.Out(bid.Bidder) is TalkStanding.Left or TalkStanding.NoOffer) =>
-                (BidConduct.LeftTalks, null),
-            _ when droppedOut is not null && !(passed?.At < droppedOut) => (BidConduct.Released, droppedOut),
-            PassOverGround.ValidityEnded or PassOverGround.ForceMajeure => (BidConduct.Released, passed!.At),
-            PassOverGround.NoPerformanceBond when award is null => (BidConduct.None, null),
-            PassOverGround.Withdrew or PassOverGround.ContractRefused or PassOverGround.NoPerformanceBond => (
-                BeijingDay.Of(bindingAward?.At ?? passed!.At) > BidValidity.LastDay(tender, lot, bid.Bidder) ? BidConduct.Released
-                : award is null ? BidConduct.Revoked
-                : ground == PassOverGround.NoPerformanceBond ? BidConduct.GaveNoBond
-                : BidConduct.RefusedContract,
-                passed!.At),
-            _ when award?.ContractDay is not null => (BidConduct.Signed, null),
-            null when award is not null && (passed is not null || (award.EndedAt is null && lot.Award.NoContract is not null)) =>
-                (BidConduct.MadeNoContract, null),
-            _ => (BidConduct.None, null),
-        };
+            return (BidConduct.Withdrawn, null);
+        }
+
+        if (unopened is not null && AmendmentImpact.IsOutdated(tender, lot, bid.Bidder))
+        {
+            return (BidConduct.Withdrawn, null);
+        }
+
+        // Do not blame a bidder for a malformed opening list (the bid summary read out at the opening) if the
+        // tender was amended after it sealed its bid. Before rules revision 8, an amendment could change the list's
+        // required format.
+        if (unopened is not null
+            && lot.Opening?.Verdicts?.VerdictOf(bid.Bidder)?.Cause == DecryptionFailureAttribution.OpeningListMalformed
+            && !tender.Notice!.IsCurrent(bid.SignedDocuments()))
+        {
+            return (BidConduct.None, null);
+        }
+
+        if (unopened == Attribution.Bidder || lot.Evaluation?.Talks?.Out(bid.Bidder) == TalkStanding.NotReleased)
+        {
+            return (BidConduct.Revoked, null);
+        }
+
+        var hasLeftNegotiation = NegotiationRules.HasLeft(lot, bid.Bidder)
+            || lot.Former.Any(one =>
+                one.Evaluation?.Talks?.Out(bid.Bidder) is TalkStanding.Left or TalkStanding.NoOffer);
+        if (hasLeftNegotiation)
+        {
+            return (BidConduct.LeftTalks, null);
+        }
+
+        var droppedOutFirst = droppedOut is not null && !(passed?.At < droppedOut);
+        if (droppedOutFirst)
+        {
+            return (BidConduct.Released, droppedOut);
+        }
+
+        if (ground is PassOverGround.ValidityEnded or PassOverGround.ForceMajeure)
+        {
+            return (BidConduct.Released, passed!.At);
+        }
+
+        if (ground == PassOverGround.NoPerformanceBond && award is null)
+        {
+            return (BidConduct.None, null);
+        }
+
+        if (ground is PassOverGround.Withdrew or PassOverGround.ContractRefused or PassOverGround.NoPerformanceBond)
+        {
+            var passedAt = passed!.At;
+            var hadExpired = BeijingDay.Of(bindingAward?.At ?? passedAt) > BidValidity.LastDay(tender, lot, bid.Bidder);
+            if (hadExpired)
+            {
+                return (BidConduct.Released, passedAt);
+            }
+
+            if (award is null)
+            {
+                return (BidConduct.Revoked, passedAt);
+            }
+
+            var conduct = ground == PassOverGround.NoPerformanceBond
+                ? BidConduct.GaveNoBond
+                : BidConduct.RefusedContract;
+            return (conduct, passedAt);
+        }
+
+        if (award?.ContractDay is not null)
+        {
+            return (BidConduct.Signed, null);
+        }
+
+        var madeNoContract = ground is null
+            && award is not null
+            && (passed is not null || (award.EndedAt is null && lot.Award.NoContract is not null));
+        return (madeNoContract ? BidConduct.MadeNoContract : BidConduct.None, null);
     }
 
     /// <summary>

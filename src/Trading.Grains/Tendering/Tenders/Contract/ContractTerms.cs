@@ -42,10 +42,11 @@ public sealed record ContractTerms(
             return "items";
         }
 
-        if (Items.FirstOrDefault(one =>
-            !EnquiryRules.IsValidText(one.Text) || one.Name is not { Length: > 0 and <= 32 }) is { } item)
+        var malformed = Items.FirstOrDefault(
+            one => !EnquiryRules.IsValidText(one.Text) || one.Name is not { Length: > 0 and <= 32 });
+        if (malformed is not null)
         {
-            return item.Name ?? "items";
+            return malformed.Name ?? "items";
         }
 
         if (!AreValidFiles(Files))

@@ -34,14 +34,21 @@ public sealed record DraftContract(LotId Lot, ContractTerms Terms) : LotCommand(
             return TenderRefusal.TooManyDrafts;
         }
 
-        if ((AwardLifecycle.Check(act, AwardStep.Draft)
-            ?? Compare(act.Lot, TenderTimeLimitCalculator.FindRulePack(act.Tender))
-
-                // Only the contract price is checked against the budget, because it caps all payments, whatever
-                // quantities are later ordered at the agreed rates.
-                ?? BudgetRules.CheckContract(act, Terms!.Price)) is { } refusal)
+        if (AwardLifecycle.Check(act, AwardStep.Draft) is { } blocked)
         {
-            return refusal;
+            return blocked;
+        }
+
+        if (Compare(act.Lot, TenderTimeLimitCalculator.FindRulePack(act.Tender)) is { } mismatch)
+        {
+            return mismatch;
+        }
+
+        // Only the contract price is checked against the budget, because it caps all payments, whatever
+        // quantities are later ordered at the agreed rates.
+        if (BudgetRules.CheckContract(act, Terms!.Price) is { } overBudget)
+        {
+            return overBudget;
         }
 
         return new ContractDrafted(act.Id, number, Terms!) { At = act.At, By = act.Actor };

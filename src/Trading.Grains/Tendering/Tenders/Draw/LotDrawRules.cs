@@ -71,32 +71,22 @@ internal static class LotDrawRules
         var seed = DrawCore.Seed(record, rounds.Secrets);
         var indices = DrawCore.Draw(record, rounds.Secrets).Indices;
         var pool = PoolOf(act.Lot, draw).Entries;
-        if (draw is InviteeDraw)
+        return draw switch
         {
-            return new InviteesDrawn(
-                act.Id,
-                seed,
-                [
-                    .. indices.Select(index => int.Parse(pool[index].Entry, CultureInfo.InvariantCulture))
-                ]) { At = act.At, By = act.Actor };
-        }
-
-        if (draw is OrderDraw)
-        {
-            return new BlindSeedDrawn(act.Id, seed) { At = act.At, By = act.Actor };
-        }
-
-        if (draw is TieDraw)
-        {
-            return new TiesDrawn(
-                act.Id,
-                seed,
-                [.. indices.Select(index => new PartyId(pool[index].Entry))]) { At = act.At, By = act.Actor };
-        }
-
-        return new CoefficientDrawn(act.Id, seed, indices[0], Rational.Parse(pool[indices[0]].Entry))
-        {
-            At = act.At, By = act.Actor, Values = BenchmarkDrawInputs.ValuesOf(act.Lot, seed),
+            InviteeDraw => new InviteesDrawn(
+                act.Id, seed, [.. indices.Select(index => int.Parse(pool[index].Entry, CultureInfo.InvariantCulture))])
+            {
+                At = act.At, By = act.Actor,
+            },
+            OrderDraw => new BlindSeedDrawn(act.Id, seed) { At = act.At, By = act.Actor },
+            TieDraw => new TiesDrawn(act.Id, seed, [.. indices.Select(index => new PartyId(pool[index].Entry))])
+            {
+                At = act.At, By = act.Actor,
+            },
+            _ => new CoefficientDrawn(act.Id, seed, indices[0], Rational.Parse(pool[indices[0]].Entry))
+            {
+                At = act.At, By = act.Actor, Values = BenchmarkDrawInputs.ValuesOf(act.Lot, seed),
+            },
         };
     }
 }

@@ -96,8 +96,10 @@ public sealed record ChangeMethod(
             return TenderRefusal.NameMissing.With("field", "notice");
         }
 
-        return new MethodChanged(
-            act.Id, Method, Approval, Day, Reason, Opinion!, Notice) { At = act.At, By = act.Actor };
+        return new MethodChanged(act.Id, Method, Approval, Day, Reason, Opinion!, Notice)
+        {
+            At = act.At, By = act.Actor,
+        };
     }
 }
 

@@ -66,16 +66,35 @@ public sealed record FailureView(DateTimeOffset At, string Article, FailureCause
     /// Derives the cause of failure from public data only, so that the online opening room, which replays public
     /// events, shows the same cause.
     /// </summary>
-    private static FailureCause CauseOf(Tender tender, Lot lot, LotFailed failed) => lot.Ending?.Cause ?? (
-        lot.Award.Published is not null || failed.Article == LotLimit.Article ? FailureCause.NoCandidateLeft
-        : EndedInPanel(tender, failed) ? FailureCause.NoneLeft
-        : lot.Opening is null ? FailureCause.TooFewBids
-        : failed.Article switch
+    private static FailureCause CauseOf(Tender tender, Lot lot, LotFailed failed)
+    {
+        if (lot.Ending is { } ending)
+        {
+            return ending.Cause;
+        }
+
+        if (lot.Award.Published is not null || failed.Article == LotLimit.Article)
+        {
+            return FailureCause.NoCandidateLeft;
+        }
+
+        if (EndedInPanel(tender, failed))
+        {
+            return FailureCause.NoneLeft;
+        }
+
+        if (lot.Opening is null)
+        {
+            return FailureCause.TooFewBids;
+        }
+
+        return failed.Article switch
         {
             QualificationRules.TooFewQualified => FailureCause.TooFewQualified,
             EvaluationReportRules.AllRejected or EvaluationReportRules.TooFewProcured => FailureCause.NoneLeft,
             _ => FailureCause.TooFewOpened,
-        });
+        };
+    }
 
     /// <summary>
     /// Whether the lot failed during the panel's evaluation. Non-tender procurement methods keep their opening

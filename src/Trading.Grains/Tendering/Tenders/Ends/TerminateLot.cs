@@ -48,7 +48,7 @@ public sealed record TerminateLot(LotId Lot, string Ground, string Reason, int? 
 
         return ImmutableArray.Create<TenderEvent>(
             new LotTerminated(act.Id, Ground, Reason, Objection) { At = act.At, By = act.Actor },
-            new LotFailed(act.Id, pack.FindGround(Ground)!.Source) { At = act.At, By = act.Actor });
+            new LotFailed(act.Id, ground.Source) { At = act.At, By = act.Actor });
     }
 
     private bool IsMet(LotCommandContext act, LotTerminationGround ground) => ground.Needs switch

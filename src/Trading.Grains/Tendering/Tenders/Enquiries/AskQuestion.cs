@@ -13,14 +13,33 @@ public sealed record AskQuestion(string Text) : TenderCommand
     internal override Decision<TenderEvent> Decide(Tender tender, CommandEnvelope<TenderCommand> act)
     {
         var asked = tender.Enquiries.Questions;
-        var refusal = CheckQuestion(tender, act)
-            ?? (BiddingRules.IsBarred(tender, act.Actor.Party) ? TenderRefusal.BidderBarred
-                : !EnquiryRules.IsValidText(Text) ? TenderRefusal.TextMalformed
-                : asked.Count >= RecordLimits.Enquiries
-                    || asked.Values.Count(question => question.Asked.Asker == act.Actor.Party) >= EnquiryRules.MaximumQuestions
-                    ? TenderRefusal.TooManyQuestions
-                : null);
-        return refusal is not null ? refusal : new QuestionAsked(asked.Count + 1, Text, act.Actor.Party)
+        if (CheckQuestion(tender, act) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (BiddingRules.IsBarred(tender, act.Actor.Party))
+        {
+            return TenderRefusal.BidderBarred;
+        }
+
+        if (!EnquiryRules.IsValidText(Text))
+        {
+            return TenderRefusal.TextMalformed;
+        }
+
+        if (asked.Count >= RecordLimits.Enquiries)
+        {
+            return TenderRefusal.TooManyQuestions;
+        }
+
+        var askedByBidder = asked.Values.Count(question => question.Asked.Asker == act.Actor.Party);
+        if (askedByBidder >= EnquiryRules.MaximumQuestions)
+        {
+            return TenderRefusal.TooManyQuestions;
+        }
+
+        return new QuestionAsked(asked.Count + 1, Text, act.Actor.Party)
         {
             At = act.ReceivedAt,
             By = Actor.Withheld,

@@ -33,22 +33,46 @@ public sealed record ObjectToResult(LotId Lot, SignedText Statement, string Cert
     /// </summary>
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var (tender, lot, allowsProcessObjections) = (act.Tender, act.Lot, TenderTimeLimitCalculator.AllowsProcessObjections(act.Tender));
-        var isPublished = lot.Stage is LotStage.CandidatesPublished or LotStage.Awarded || (lot.Stage == LotStage.Shortlisted && allowsProcessObjections);
+        var (tender, lot) = (act.Tender, act.Lot);
+        var allowsProcessObjections = TenderTimeLimitCalculator.AllowsProcessObjections(tender);
+        var isPublished = lot.Stage is LotStage.CandidatesPublished or LotStage.Awarded
+            || (lot.Stage == LotStage.Shortlisted && allowsProcessObjections);
         if (!isPublished && !allowsProcessObjections)
         {
             return TenderRefusal.WrongStage.With("stage", TenderViews.PublicStage(lot.Stage));
         }
 
-        var end = lot.Failed is { } failed ? TenderTimeLimitCalculator.FailureObjectionsEnd(tender, failed.At)
-            : lot.Award.Published is { } published ? HearingRules.ExtendObjections(lot, TenderTimeLimitCalculator.ResultObjectionsEnd(tender, published.Until))
-            : lot.Award.Notified is { } notified ? TenderTimeLimitCalculator.FailureObjectionsEnd(tender, notified.At)
-            : null;
+        var end = ObjectionPeriodEnd(tender, lot);
         ObjectionSubject[] subjects = !allowsProcessObjections ? [ObjectionSubject.Result]
-            : isPublished || lot.Failed is not null ? [ObjectionSubject.Result, ObjectionSubject.Process] : [ObjectionSubject.Process];
+            : isPublished || lot.Failed is not null ? [ObjectionSubject.Result, ObjectionSubject.Process]
+            : [ObjectionSubject.Process];
         var isPaused = SuspensionRules.IsPublicityHeld(tender, lot) || lot.Award.ObjectionPause is not null;
-        return end is not null && act.At >= (end.TakenUntil ?? end.At) && !isPaused
-            ? TenderRefusal.PublicityOver.With("until", UtcText.Of(end.TakenUntil ?? end.At))
-            : EnquiryRules.DecideObjection(tender, act.Act, act.Id, Statement, Certificate, Files, subjects);
+        if (end is not null && act.At >= (end.TakenUntil ?? end.At) && !isPaused)
+        {
+            return TenderRefusal.PublicityOver.With("until", UtcText.Of(end.TakenUntil ?? end.At));
+        }
+
+        return EnquiryRules.DecideObjection(tender, act.Act, act.Id, Statement, Certificate, Files, subjects);
+    }
+
+    private static LegalTime? ObjectionPeriodEnd(Tender tender, Lot lot)
+    {
+        if (lot.Failed is { } failed)
+        {
+            return TenderTimeLimitCalculator.FailureObjectionsEnd(tender, failed.At);
+        }
+
+        if (lot.Award.Published is { } published)
+        {
+            return HearingRules.ExtendObjections(
+                lot, TenderTimeLimitCalculator.ResultObjectionsEnd(tender, published.Until));
+        }
+
+        if (lot.Award.Notified is { } notified)
+        {
+            return TenderTimeLimitCalculator.FailureObjectionsEnd(tender, notified.At);
+        }
+
+        return null;
     }
 }

@@ -42,19 +42,45 @@ public sealed record PublishAnswers(SignedText Statement, string Certificate, Im
             ?? SignedStatementVerifier.CheckFieldsMatch(
                 ("tender", read.Record.Tender == tender.Id.Value),
                 ("number", read.Record.Number == number),
-                ("respondent", read.Record.Respondent == act.Actor.Party.Value))
-            ?? (read.Record.Items.FirstOrDefault(item => !IsUnanswered(enquiries, item)) is { } unknown
-                    ? TenderRefusal.NothingToAnswer.With("item", $"{unknown.Enquiry} {unknown.Number}")
-                : read.Record.Items.Any(item => item.Enquiry == Enquiry.Question) && act.ReceivedAt >= notice.Schedule.Deadline
-                    && TenderTimeLimitCalculator.QuestionTimeLimit(tender, notice.Schedule.Issued) is not null
-                    ? TenderRefusal.AnswerTooLate.With("deadline", UtcText.Of(notice.Schedule.Deadline))
-                : read.Record.Amendment > notice.Schedule.Number
-                    ? TenderRefusal.AmendmentUnknown.With("last", notice.Schedule.Number)
-                : (Upheld ?? []).FirstOrDefault(one => !read.Record.Items.Any(item =>
-                    item.Enquiry == Enquiry.Objection && item.Number == one)) is > 0 and var unmatched
-                    ? TenderRefusal.NothingToAnswer.With("item", $"objection {unmatched}")
-                : ObjectionFinding.Check(tender, Findings ?? [], Upheld ?? []));
-        return refusal is not null ? refusal : new AnswersPublished(number, Statement, Certificate, Upheld is { IsDefaultOrEmpty: false } ? Upheld : null)
+                ("respondent", read.Record.Respondent == act.Actor.Party.Value));
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var items = read.Record.Items;
+        if (items.FirstOrDefault(item => !IsUnanswered(enquiries, item)) is { } unknown)
+        {
+            return TenderRefusal.NothingToAnswer.With("item", $"{unknown.Enquiry} {unknown.Number}");
+        }
+
+        var answersQuestionLate = items.Any(item => item.Enquiry == Enquiry.Question)
+            && act.ReceivedAt >= notice.Schedule.Deadline
+            && TenderTimeLimitCalculator.QuestionTimeLimit(tender, notice.Schedule.Issued) is not null;
+        if (answersQuestionLate)
+        {
+            return TenderRefusal.AnswerTooLate.With("deadline", UtcText.Of(notice.Schedule.Deadline));
+        }
+
+        if (read.Record.Amendment > notice.Schedule.Number)
+        {
+            return TenderRefusal.AmendmentUnknown.With("last", notice.Schedule.Number);
+        }
+
+        var unmatched = (Upheld ?? []).FirstOrDefault(
+            one => !items.Any(item => item.Enquiry == Enquiry.Objection && item.Number == one));
+        if (unmatched > 0)
+        {
+            return TenderRefusal.NothingToAnswer.With("item", $"objection {unmatched}");
+        }
+
+        if (ObjectionFinding.Check(tender, Findings ?? [], Upheld ?? []) is { } invalidFinding)
+        {
+            return invalidFinding;
+        }
+
+        return new AnswersPublished(
+            number, Statement, Certificate, Upheld is { IsDefaultOrEmpty: false } ? Upheld : null)
         {
             Findings = Findings is { IsEmpty: false } ? Findings : null,
             At = act.ReceivedAt,

@@ -19,18 +19,31 @@ public sealed record DecideHearing(LotId Lot, int Number, bool IsEstablished, st
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var hearing = HearingRules.Pending(act.Lot, Number);
-        var refusal = hearing is null ? TenderRefusal.HearingUnknown
-            : !SuspensionRules.IsValidNoticeNumber(Decision) ? TenderRefusal.NameMissing.With("field", "decision")
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : IsEstablished ? HearingRules.CheckHeard(act.Lot, hearing, act.At) : null;
-        if (refusal is not null)
+        if (HearingRules.Pending(act.Lot, Number) is not { } hearing)
         {
-            return refusal;
+            return TenderRefusal.HearingUnknown;
         }
 
-        var decided = new HearingDecided(act.Id, Number, IsEstablished, Decision, Reason) { At = act.At, By = act.Actor };
-        ImmutableArray<int> overruled = IsEstablished || hearing!.Ground != PassOverGround.Upheld ? []
+        if (!SuspensionRules.IsValidNoticeNumber(Decision))
+        {
+            return TenderRefusal.NameMissing.With("field", "decision");
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (IsEstablished && HearingRules.CheckHeard(act.Lot, hearing, act.At) is { } unheard)
+        {
+            return unheard;
+        }
+
+        var decided = new HearingDecided(act.Id, Number, IsEstablished, Decision, Reason)
+        {
+            At = act.At, By = act.Actor,
+        };
+        ImmutableArray<int> overruled = IsEstablished || hearing.Ground != PassOverGround.Upheld ? []
             : [.. UpheldChallengeRules.Against(act.Tender, act.Lot, hearing.Bidder).Where(one => one.At <= hearing.At)
                 .Select(one => one.Objection).OfType<int>()];
         return overruled.IsEmpty ? decided

@@ -31,19 +31,41 @@ public sealed record OpenHearing(LotId Lot, PartyId Bidder, string Reason) : Lot
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var earlier = HearingRules.Of(act.Lot, Bidder).ToList();
-        var refusal = !HearingRules.Bidders(act.Tender, act.Lot).Contains(Bidder)
-            ? TenderRefusal.HearingMalformed.With("field", "bidder")
-            : !EnquiryRules.IsValidText(Reason) ? TenderRefusal.ReasonMissing
-            : earlier.Exists(one => one.IsPending) ? TenderRefusal.HearingPending
-            : earlier.Count >= HearingRules.MaximumPerBidder
-                ? TenderRefusal.HearingMalformed.With("maximum", HearingRules.MaximumPerBidder)
-            : Forfeiture is not null && HearingRules.Forfeitures(act.Tender, act.Lot).All(one => one.Id != Forfeiture)
-                ? TenderRefusal.HearingMalformed.With("field", "forfeiture")
-            : CheckGround(act.Lot);
+        if (!HearingRules.Bidders(act.Tender, act.Lot).Contains(Bidder))
+        {
+            return TenderRefusal.HearingMalformed.With("field", "bidder");
+        }
+
+        if (!EnquiryRules.IsValidText(Reason))
+        {
+            return TenderRefusal.ReasonMissing;
+        }
+
+        if (earlier.Exists(one => one.IsPending))
+        {
+            return TenderRefusal.HearingPending;
+        }
+
+        if (earlier.Count >= HearingRules.MaximumPerBidder)
+        {
+            return TenderRefusal.HearingMalformed.With("maximum", HearingRules.MaximumPerBidder);
+        }
+
+        if (Forfeiture is not null && HearingRules.Forfeitures(act.Tender, act.Lot).All(one => one.Id != Forfeiture))
+        {
+            return TenderRefusal.HearingMalformed.With("field", "forfeiture");
+        }
+
+        if (CheckGround(act.Lot) is { } refusal)
+        {
+            return refusal;
+        }
+
         var until = AllegationRules.AnswerEnd(act.At);
-        return refusal is not null ? refusal
-            : new HearingOpened(act.Id, act.Lot.Hearings.Length + 1, Bidder, Reason, until, Ground, Forfeiture)
-                { At = act.At, By = act.Actor };
+        return new HearingOpened(act.Id, act.Lot.Hearings.Length + 1, Bidder, Reason, until, Ground, Forfeiture)
+        {
+            At = act.At, By = act.Actor,
+        };
     }
 
     private Refusal? CheckGround(Lot lot) => Ground switch

@@ -40,15 +40,38 @@ public sealed record ListInvitees(
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var (pack, parties) = (TenderTimeLimitCalculator.FindRulePack(act.Tender), Parties is { IsDefault: false } named ? named : []);
+        var pack = TenderTimeLimitCalculator.FindRulePack(act.Tender);
+        ImmutableArray<Invitee> parties = Parties is { IsDefault: false } named ? named : [];
         var isDrawn = pack.HasLimit(RuleIds.InviteePool);
-        var refusal = !InvitationRules.IsNeeded(act.Tender, act.Lot) ? TenderRefusal.NotOfThisMethod
-            : act.Lot.Invitation.Closed is not null ? TenderRefusal.InviteesListedAlready
-            : !InvitationRules.SourcesOf(act.Tender, act.Lot).Contains(Source)
-                ? (TenderRefusal.InviteeSourceOther with { Article = InvitationRules.ArticleOf(act.Tender, act.Lot) }).With("source", Source)
-            : CheckParties(act.Tender, parties) ?? (isDrawn ? CheckDraw(pack, parties.Length) : CheckWithoutDraw(pack, parties.Length));
+        if (!InvitationRules.IsNeeded(act.Tender, act.Lot))
+        {
+            return TenderRefusal.NotOfThisMethod;
+        }
+
+        if (act.Lot.Invitation.Closed is not null)
+        {
+            return TenderRefusal.InviteesListedAlready;
+        }
+
+        if (!InvitationRules.SourcesOf(act.Tender, act.Lot).Contains(Source))
+        {
+            return (TenderRefusal.InviteeSourceOther with { Article = InvitationRules.ArticleOf(act.Tender, act.Lot) })
+                .With("source", Source);
+        }
+
+        if (CheckParties(act.Tender, parties) is { } malformed)
+        {
+            return malformed;
+        }
+
+        var refusal = isDrawn ? CheckDraw(pack, parties.Length) : CheckWithoutDraw(pack, parties.Length);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
         int? places = isDrawn ? (parties.Length + InviteeDraw.Step - 1) / InviteeDraw.Step * InviteeDraw.Step : null;
-        return refusal is not null ? refusal : ImmutableArray.Create<TenderEvent>(
+        return ImmutableArray.Create<TenderEvent>(
             new InviteesListed(act.Id, Source, parties, Take, Witnesses) { At = act.At, By = act.Actor },
             new InviteeListClosed(act.Id, Source, places) { At = act.At, By = act.Actor });
     }
@@ -63,18 +86,40 @@ public sealed record ListInvitees(
         var (registration, seen) = (tender.Registration!, new HashSet<PartyId>());
         foreach (var (line, one) in parties.Index())
         {
-            var field = one is null || !CreditCode.IsValid(one.Party.Value) || !seen.Add(one.Party)
-                || one.Party == registration.Tenderee || one.Party == registration.Agency || one.Party == registration.By.Party ? "party"
-                : (one.Reason is null ? Source == InviteeSource.Recommended : !IsLine(one.Reason, MaximumReason)) ? "reason"
-                : one.Partners is not null && Source != InviteeSource.Shortlist ? "partners"
-                : null;
-            if (field is not null)
+            if (FindInvalidField(one, registration, seen) is { } field)
             {
                 return TenderRefusal.InviteesMalformed.With("line", line + 1).With("field", field);
             }
         }
 
         return null;
+    }
+
+    /// <summary>Returns an invitee's first invalid field, or null, and adds its party to <c>seen</c>.</summary>
+    private string? FindInvalidField(Invitee? one, TenderRegistered registration, HashSet<PartyId> seen)
+    {
+        if (one is null || !CreditCode.IsValid(one.Party.Value) || !seen.Add(one.Party))
+        {
+            return "party";
+        }
+
+        var isOrganiser = one.Party == registration.Tenderee
+            || one.Party == registration.Agency
+            || one.Party == registration.By.Party;
+        if (isOrganiser)
+        {
+            return "party";
+        }
+
+        var hasValidReason = one.Reason is null
+            ? Source != InviteeSource.Recommended
+            : IsLine(one.Reason, MaximumReason);
+        if (!hasValidReason)
+        {
+            return "reason";
+        }
+
+        return one.Partners is not null && Source != InviteeSource.Shortlist ? "partners" : null;
     }
 
     private Refusal? CheckWithoutDraw(RulePack pack, int listed) => Take is not null || Witnesses is not null

@@ -28,13 +28,26 @@ public sealed record RequestDraw(
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        var field = Seats.IsDefaultOrEmpty || Seats.Length > MaximumSpecialties || !Seats.All(IsValid)
-                || Seats.Sum(one => one.Take) > MaximumExperts || Seats.DistinctBy(one => one.Specialty).Count() < Seats.Length ? "seats"
-            : Meeting <= act.At || Meeting < act.Notice.Schedule.Deadline || Meeting > act.At.AddYears(1) ? "meeting"
-            : Recused.IsDefault || Recused.Length > MaximumRecused || !Recused.All(one => CreditCode.IsValid(one.Value)) ? "recused"
-            : null;
-        return field is not null ? TenderRefusal.DrawRequestMalformed.With("field", field)
-            : new DrawRequested(act.Id, Seats, Meeting, Recused) { At = act.At, By = act.Actor };
+        if (Seats.IsDefaultOrEmpty
+            || Seats.Length > MaximumSpecialties
+            || !Seats.All(IsValid)
+            || Seats.Sum(one => one.Take) > MaximumExperts
+            || Seats.DistinctBy(one => one.Specialty).Count() < Seats.Length)
+        {
+            return TenderRefusal.DrawRequestMalformed.With("field", "seats");
+        }
+
+        if (Meeting <= act.At || Meeting < act.Notice.Schedule.Deadline || Meeting > act.At.AddYears(1))
+        {
+            return TenderRefusal.DrawRequestMalformed.With("field", "meeting");
+        }
+
+        if (Recused.IsDefault || Recused.Length > MaximumRecused || !Recused.All(one => CreditCode.IsValid(one.Value)))
+        {
+            return TenderRefusal.DrawRequestMalformed.With("field", "recused");
+        }
+
+        return new DrawRequested(act.Id, Seats, Meeting, Recused) { At = act.At, By = act.Actor };
     }
 
     private static bool IsValid(RequestedSeats? seats) =>

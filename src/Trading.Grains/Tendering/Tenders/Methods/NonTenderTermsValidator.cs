@@ -17,13 +17,17 @@ internal static class NonTenderTermsValidator
                 definition, TenderTimeLimitCalculator.FindRulePack(tender), tender.Lots[terms.Lot].Plan, terms)
             : CheckQuotation(definition, terms);
 
-    private static (string Field, string Article)? CheckNegotiation(ProcurementMethodDefinition definition, RulePack pack, LotPlan lot, LotTerms terms)
+    private static (string Field, string Article)? CheckNegotiation(
+        ProcurementMethodDefinition definition, RulePack pack, LotPlan lot, LotTerms terms)
     {
         var (bought, isOrdered) = terms.OtherMethod switch
         {
-            LowestEvaluatedPrice one when definition.TakesLowestPrice => (one.Price.Policy?.Object, one.TieBreaks is [TieBreak.Lottery]),
-            ProcurementComposite one when !definition.TakesLowestPrice =>
-                (one.Price.Object, one.Ranking.TieBreaks.Remove(TieBreak.Lottery) is [TieBreak.PriceAscending, TieBreak.TechnicalDescending]),
+            LowestEvaluatedPrice one when definition.TakesLowestPrice =>
+                (one.Price.Policy?.Object, one.TieBreaks is [TieBreak.Lottery]),
+            ProcurementComposite one when !definition.TakesLowestPrice => (
+                one.Price.Object,
+                one.Ranking.TieBreaks.Remove(TieBreak.Lottery)
+                    is [TieBreak.PriceAscending, TieBreak.TechnicalDescending]),
             _ => ((ProcurementObject?)null, false),
         };
         if (bought is null)
@@ -81,11 +85,15 @@ internal static class NonTenderTermsValidator
             return ("talks.two_suffice", definition.Cite(NegotiationCitations.Ending));
         }
 
+        if (ground == TwoSuffice.PublicServices && bought != ProcurementObject.Services)
+        {
+            return ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source);
+        }
+
         // Proceeding with only two suppliers after a failed tender requires an approval. Check for it only after
         // registration, when the server has filled in the failed lot's details. A draft only names that lot.
-        if (ground == TwoSuffice.PublicServices && bought != ProcurementObject.Services
-            || ground == TwoSuffice.AfterTender
-                && (bought == ProcurementObject.Works || lot.Follows is null or { Failures: not null, Approval: null }))
+        var lacksApproval = lot.Follows is null or { Failures: not null, Approval: null };
+        if (ground == TwoSuffice.AfterTender && (bought == ProcurementObject.Works || lacksApproval))
         {
             return ("talks.two_suffice", pack.Limit(RuleIds.Of(ground)).Source);
         }
@@ -102,35 +110,36 @@ internal static class NonTenderTermsValidator
         && (one.Price.Object == ProcurementObject.Goods ? RuleIds.PriceWeightGoods : RuleIds.PriceWeightServices) is var id && pack.HasLimit(id)
             ? pack.Check(id, one.PriceWeight()) : null;
 
-    private static (string Field, string Article)? CheckQuotation(ProcurementMethodDefinition definition, LotTerms terms)
+    private static (string Field, string Article)? CheckQuotation(
+        ProcurementMethodDefinition definition, LotTerms terms)
     {
-        if (terms.OtherMethod is LowestEvaluatedPrice { Price.Policy.Object: var bought } method)
+        if (terms.OtherMethod is not LowestEvaluatedPrice { Price.Policy.Object: var bought } method)
         {
-            if (definition.IsForGoodsAlone && bought != ProcurementObject.Goods)
-            {
-                return ("object", $"{definition.Measures} 第三条");
-            }
-
-            if (method.TieBreaks is not [TieBreak.Lottery])
-            {
-                return ("other_method.tie_breaks", $"{definition.Measures} 第四十八条");
-            }
-
-            // The procurement documents must say how to choose between equal prices. The law does not say, and a
-            // public draw would reveal the unsuccessful suppliers.
-            if (terms.TieRule is null)
-            {
-                return ("tie_rule", "docs/specification.md 询价");
-            }
-
-            if (terms.FewOpened != FewOpened.Retender)
-            {
-                return ("few_opened", $"{definition.Measures} 第五十条");
-            }
-
-            return null;
+            return ("other_method", $"{definition.Measures} 第四十八条");
         }
 
-        return ("other_method", $"{definition.Measures} 第四十八条");
+        if (definition.IsForGoodsAlone && bought != ProcurementObject.Goods)
+        {
+            return ("object", $"{definition.Measures} 第三条");
+        }
+
+        if (method.TieBreaks is not [TieBreak.Lottery])
+        {
+            return ("other_method.tie_breaks", $"{definition.Measures} 第四十八条");
+        }
+
+        // The procurement documents must say how to choose between equal prices. The law does not say, and a
+        // public draw would reveal the unsuccessful suppliers.
+        if (terms.TieRule is null)
+        {
+            return ("tie_rule", "docs/specification.md 询价");
+        }
+
+        if (terms.FewOpened != FewOpened.Retender)
+        {
+            return ("few_opened", $"{definition.Measures} 第五十条");
+        }
+
+        return null;
     }
 }

@@ -38,17 +38,29 @@ internal static class ProcurementMethodApproval
             return TenderRefusal.TermsMalformed.With("lot", terms.Lot).With("field", "method_approval");
         }
 
-        if (tender.Rules.ChecksMethodApproval
-            && tender.Lots[terms.Lot].Plan is { ReachesThreshold: true, Follows: null or { Approval: null } }
-            && TenderTimeLimitCalculator.FindRulePack(tender) is { IsProcurement: true } pack
-            && pack.Method.MayFollowFailedTender()
-            && !ProcurementMethodDefinition.Of(pack).HasSingleSource
-            && terms.OtherMethod is not (LowestEvaluatedPrice { Price.Policy.Object: ProcurementObject.Works }
-                or ProcurementComposite { Price.Object: ProcurementObject.Works }))
+        if (!tender.Rules.ChecksMethodApproval)
         {
-            return TenderRefusal.MethodNotApproved.With("lot", terms.Lot);
+            return null;
         }
 
-        return null;
+        var reachesThresholdUnapproved =
+            tender.Lots[terms.Lot].Plan is { ReachesThreshold: true, Follows: null or { Approval: null } };
+        if (!reachesThresholdUnapproved)
+        {
+            return null;
+        }
+
+        var pack = TenderTimeLimitCalculator.FindRulePack(tender);
+        var methodNeedsApproval = pack.IsProcurement
+            && pack.Method.MayFollowFailedTender()
+            && !ProcurementMethodDefinition.Of(pack).HasSingleSource;
+        if (!methodNeedsApproval)
+        {
+            return null;
+        }
+
+        var isWorks = terms.OtherMethod is LowestEvaluatedPrice { Price.Policy.Object: ProcurementObject.Works }
+            or ProcurementComposite { Price.Object: ProcurementObject.Works };
+        return isWorks ? null : TenderRefusal.MethodNotApproved.With("lot", terms.Lot);
     }
 }

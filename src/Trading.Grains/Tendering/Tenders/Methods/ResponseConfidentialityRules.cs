@@ -57,10 +57,7 @@ public static class ResponseConfidentialityRules
     {
         Plan = lot.Plan,
         Terms = lot.Terms,
-        Stage = lot.Stage is <= LotStage.Bidding or >= LotStage.CandidatesPublished ? lot.Stage
-            : !lot.Award.PassedOver.IsEmpty ? LotStage.CandidatesPublished
-            : lot.Former.Any(former => former.WasAnnounced) ? LotStage.Evaluating
-            : LotStage.Bidding,
+        Stage = PublicStageOf(lot),
         SiteVisits = lot.SiteVisits,
         Failed = lot.Failed,
         Called = lot.Called,
@@ -77,6 +74,21 @@ public static class ResponseConfidentialityRules
         Gap = lot.Gap with { Proposals = lot.Gap.Proposals.Clear() },
         Award = lot.Award with { Completed = null, Confirmed = null, Determined = null, Shortlist = null, Draw = new TieDraw() },
     };
+
+    private static LotStage PublicStageOf(Lot lot)
+    {
+        if (lot.Stage is <= LotStage.Bidding or >= LotStage.CandidatesPublished)
+        {
+            return lot.Stage;
+        }
+
+        if (!lot.Award.PassedOver.IsEmpty)
+        {
+            return LotStage.CandidatesPublished;
+        }
+
+        return lot.Former.Any(former => former.WasAnnounced) ? LotStage.Evaluating : LotStage.Bidding;
+    }
 
     private static TenderEvent MarkConfidential(TenderEvent @event) =>
         @event is LotEvent && !_publicTypes.Contains(@event.GetType()) && TenderEventVisibility.Of(@event) != Visibility.Restricted

@@ -50,8 +50,8 @@ internal static class AmendmentImpact
 
     private static string? BreakingField(LotTerms before, LotTerms after)
     {
-        if ((before.Reservation?.Firms, before.Reservation?.SharePercent) != (after.Reservation?.Firms,
-            after.Reservation?.SharePercent))
+        if ((before.Reservation?.Firms, before.Reservation?.SharePercent)
+            != (after.Reservation?.Firms, after.Reservation?.SharePercent))
         {
             return "reserved";
         }
@@ -66,8 +66,9 @@ internal static class AmendmentImpact
             return "price_base";
         }
 
-        if (!Items(before).Select(one => (one.Name, one.Quantity))
-            .SequenceEqual(Items(after).Select(one => (one.Name, one.Quantity))))
+        var hasSameItems = Items(before).Select(one => (one.Name, one.Quantity))
+            .SequenceEqual(Items(after).Select(one => (one.Name, one.Quantity)));
+        if (!hasSameItems)
         {
             return "price_items";
         }
@@ -82,12 +83,12 @@ internal static class AmendmentImpact
             return "consortia";
         }
 
-        if (AcceptsAll(after.OpeningList, before.OpeningList))
+        if (!AcceptsAll(after.OpeningList, before.OpeningList))
         {
-            return null;
+            return "list";
         }
 
-        return "list";
+        return null;
     }
 
     private static bool AcceptsAll(OpeningListSchema after, OpeningListSchema before) =>

@@ -53,12 +53,8 @@ public sealed record FairReview(FairResult Result, string? By = null, string? Ru
 
         if (review.Result == FairResult.NotBound)
         {
-            if (review == new FairReview(FairResult.NotBound))
-            {
-                return null;
-            }
-
-            return TenderRefusal.TermsMalformed.With("field", "fair_review");
+            var hasNoDetails = review == new FairReview(FairResult.NotBound);
+            return hasNoDetails ? null : TenderRefusal.TermsMalformed.With("field", "fair_review");
         }
 
         if (!IsText(review.By) || !IsText(review.Rules) || review.Day is not { } day || day > BeijingDay.Of(at))

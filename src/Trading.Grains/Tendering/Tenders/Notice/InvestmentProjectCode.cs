@@ -40,9 +40,11 @@ public static partial class InvestmentProjectCode
                 $"The project code “{code}” does not begin with a year, or a year and month, that has come.");
         }
 
-        if (parts.Groups[2].Value is not Central and var region
-            && Regions.ProvinceOf(region) is null
-            && !region.StartsWith(Corps, StringComparison.Ordinal))
+        var region = parts.Groups[2].Value;
+        var isKnownRegion = region == Central
+            || Regions.ProvinceOf(region) is not null
+            || region.StartsWith(Corps, StringComparison.Ordinal);
+        if (!isKnownRegion)
         {
             return (
                 $"项目代码“{code}”中的 {region} 不是任何省份的行政区划代码。",

@@ -123,15 +123,34 @@ internal static class NoticeTermsValidator
     public static Refusal? CheckPolicy(Tender tender, TenderDocuments documents, PolicyRecord policy, DateTimeOffset at)
     {
         var lots = tender.Registration!.Lots.Select(plan => plan.Id.Value);
-        var field = !lots.Order(StringComparer.Ordinal).SequenceEqual(policy.Lots.Order(StringComparer.Ordinal)) ? "lots"
-            : !HasParts(policy, documents) ? "parts"
-            // Refuse a policy with key escrow, which would let a bid be decrypted without the bidder's help. Supporting
-            // it would need separate rules (sealing.md C.3).
-            : policy.Escrow ? "release"
-            : policy.Custodians.DistinctBy(custodian => custodian.Code).Count() != policy.Custodians.Length ? "custodians"
-            : policy.Custodians.FirstOrDefault(custodian => !IsUsable(tender, custodian, at)) is { } bad ? $"custodian {bad.Number}"
-            : null;
-        return field is null ? null : TenderRefusal.PolicyMalformed.With("field", field);
+        if (!lots.Order(StringComparer.Ordinal).SequenceEqual(policy.Lots.Order(StringComparer.Ordinal)))
+        {
+            return TenderRefusal.PolicyMalformed.With("field", "lots");
+        }
+
+        if (!HasParts(policy, documents))
+        {
+            return TenderRefusal.PolicyMalformed.With("field", "parts");
+        }
+
+        // Refuse a policy with key escrow, which would let a bid be decrypted without the bidder's help. Supporting
+        // it would need separate rules (sealing.md C.3).
+        if (policy.Escrow)
+        {
+            return TenderRefusal.PolicyMalformed.With("field", "release");
+        }
+
+        if (policy.Custodians.DistinctBy(custodian => custodian.Code).Count() != policy.Custodians.Length)
+        {
+            return TenderRefusal.PolicyMalformed.With("field", "custodians");
+        }
+
+        if (policy.Custodians.FirstOrDefault(custodian => !IsUsable(tender, custodian, at)) is { } bad)
+        {
+            return TenderRefusal.PolicyMalformed.With("field", $"custodian {bad.Number}");
+        }
+
+        return null;
     }
 
     /// <summary>
