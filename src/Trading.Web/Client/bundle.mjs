@@ -89,7 +89,7 @@ const result = await build({
     'Records/check.ts',
     'Demo/sample-bid.ts', 'Demo/demo-english.ts', 'Demo/demo-progress.ts',
     'Platform/Connector/conformance.ts',
-    'Platform/Connector/self-test.ts',
+    'Tendering/Sealing/self-test.ts',
   ],
   // One folder, whatever folder a source stands in: addresses are flat.
   entryNames: '[name]',

@@ -77,6 +77,19 @@ public sealed partial class WebAreaDependencyTests
     }
 
     [Fact]
+    public void Platform_scripts_import_only_platform_and_shared_scripts()
+    {
+        var platform = Path.Combine(WebProjectFolder, "Platform");
+        var importedFolders =
+            from script in Directory.EnumerateFiles(platform, "*.ts", SearchOption.AllDirectories)
+            from import in RelativeImports().Matches(File.ReadAllText(script))
+            let target = Path.GetFullPath(import.Groups[1].Value, Path.GetDirectoryName(script)!)
+            select Path.GetRelativePath(WebProjectFolder, target).Split(Path.DirectorySeparatorChar)[0];
+
+        Assert.Equal(["Client", "Platform"], importedFolders.Distinct().Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
     public void No_two_areas_use_each_other()
     {
         var earlierAreas = new HashSet<string>(StringComparer.Ordinal) { "Platform" };
@@ -103,4 +116,7 @@ public sealed partial class WebAreaDependencyTests
 
     [GeneratedRegex("\"~/([^\"]+)\"")]
     private static partial Regex PartialViewPaths();
+
+    [GeneratedRegex(@"\b(?:from |import[ (])'(\.[^']+)'")]
+    private static partial Regex RelativeImports();
 }

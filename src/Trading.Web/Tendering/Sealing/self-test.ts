@@ -9,8 +9,8 @@ import { systemEntropy } from '../../Client/proofs/primitives/entropy';
 import { releaseMessage, sealForSession } from '../../Client/proofs/sealing/envelope';
 import { drawPrintableSecret } from '../../Client/proofs/sealing/printable-secret';
 import { WorkerLink } from '../../Client/sign/worker-link';
-import type { SealTasks } from '../../Tendering/Sealing/seal-desk';
-import { sealTrialBid } from '../../Tendering/Sealing/trial-bid';
+import type { SealTasks } from './seal-desk';
+import { sealTrialBid } from './trial-bid';
 
 const page = find<HTMLElement>(document, '#self-test');
 const keys = find<HTMLElement>(page, '[data-keys]');
