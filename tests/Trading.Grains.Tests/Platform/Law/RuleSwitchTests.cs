@@ -23,6 +23,28 @@ public sealed partial class RuleSwitchTests
         Assert.Empty(byFile[false]);
     }
 
+    [Fact]
+    public void Only_the_scripts_rule_switches_compare_a_revision_or_an_edition()
+    {
+        var files =
+            from file in Directory.EnumerateFiles(SourceFolder(), "*.ts", SearchOption.AllDirectories)
+            where !file.Split(Path.DirectorySeparatorChar).Contains("node_modules")
+            where BareScriptComparison().IsMatch(File.ReadAllText(file))
+            select Path.GetFileName(file);
+
+        Assert.Equal("rule-switches.ts", Assert.Single(files));
+    }
+
+    [Theory]
+    [InlineData("rules >= 8", true)]
+    [InlineData("8 <= law.rules", true)]
+    [InlineData("law.number('rules') < firstRevision", true)]
+    [InlineData("edition === 2", true)]
+    [InlineData("rules !== null", false)]
+    [InlineData("hasStandingOffers(rules)", false)]
+    public void The_ban_recognizes_each_form_of_comparison_in_a_script(string code, bool isBanned) =>
+        Assert.Equal(isBanned, BareScriptComparison().IsMatch(code));
+
     [Theory]
     [InlineData("tender.Law.Rules >= 8", true)]
     [InlineData("tender.NotedLaw?.Rules < StrictRevision", true)]
@@ -69,4 +91,12 @@ public sealed partial class RuleSwitchTests
         """,
         RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex BareComparison();
+
+    [GeneratedRegex(
+        """
+        \b(rules|edition)('\))?\ ([<>]=?\ |[=!]==\ \d)
+        | \d\ ([<>]=?|[=!]==)\ [\w.?!(']*\b(rules|edition)\b(?!\.)
+        """,
+        RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex BareScriptComparison();
 }

@@ -5,6 +5,7 @@ import { actsOf, type SaidAct } from './acts';
 import { CheckFault } from './finding';
 import type { JsonFields } from './json-fields';
 import type { OpenedRecord } from './opened-record';
+import { hasStandingOffers } from './rule-switches';
 
 export type Stage =
   'announced' | 'listing' | 'quiet' | 'asking' | 'bidding' | 'lottery' | 'quantity' | 'final_offer' | 'paused' | 'reserve' | 'ended';
@@ -295,7 +296,7 @@ export async function playAuction(record: OpenedRecord, look: (before: AuctionSt
   }
 
   const rules = first.body.has('law') ? first.body.one('law').number('rules') : 0;
-  const story = new AuctionStory((await record.manifest()).id, first.body.one('terms'), rules >= 8);
+  const story = new AuctionStory((await record.manifest()).id, first.body.one('terms'), hasStandingOffers(rules));
   for (const act of acts) {
     look(story, act);
     story.evolve(act);
