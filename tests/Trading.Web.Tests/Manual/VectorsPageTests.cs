@@ -11,7 +11,7 @@ using Trading.Proofs.Sealing;
 
 namespace Trading.Web.Tests.Manual;
 
-/// <summary>Generates docs/vectors.json from fixed keys and secrets, for authors of third-party clients.</summary>
+/// <summary>Generates docs/integration/vectors.json from fixed keys and secrets, for third-party clients.</summary>
 public sealed class VectorsPageTests
 {
     private const string Tender = "TEST-0002";
@@ -56,7 +56,8 @@ public sealed class VectorsPageTests
             Bid = await Bid(),
         };
 
-        GeneratedManualPage.AssertUpToDate("vectors.json", JsonSerializer.Serialize(vectors, JsonOptions) + "\n");
+        GeneratedManualPage.AssertUpToDate(
+            "integration/vectors.json", JsonSerializer.Serialize(vectors, JsonOptions) + "\n");
     }
 
     [Fact]

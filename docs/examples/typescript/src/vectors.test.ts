@@ -1,4 +1,4 @@
-// The example's own digests, signatures and check of receipts, held against docs/vectors.json.
+// The example's own digests, signatures and check of receipts, held against docs/integration/vectors.json.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ interface Vectors {
   bid: { submit: { text: string }; receipt: string; centre_certificate: string };
 }
 
-const { keys, statements, bid } = JSON.parse(readFileSync(new URL('../../../vectors.json', import.meta.url), 'utf8')) as Vectors;
+const { keys, statements, bid } = JSON.parse(readFileSync(new URL('../../../integration/vectors.json', import.meta.url), 'utf8')) as Vectors;
 
 await test('every statement has its digest and its signature', () => {
   assert.notEqual(statements.length, 0);
