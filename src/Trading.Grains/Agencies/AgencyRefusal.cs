@@ -10,7 +10,7 @@ namespace Trading.Grains.Agencies;
 /// </summary>
 public static class AgencyRefusal
 {
-    private const string Source = "docs/specification.md 网上中介超市";
+    private const string Source = "docs/concepts/procedure.md 网上中介超市";
 
     private static readonly List<Refusal> _all = [];
 

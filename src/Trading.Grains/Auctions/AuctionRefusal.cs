@@ -74,12 +74,12 @@ public static class AuctionRefusal
     public static readonly Refusal ReserveNotSealed = Define(
         "Offers are not accepted until the seller has submitted its confidential reserve price.",
         "出让人密封底价之前，不接受报价。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
     public static readonly Refusal OffersPaused = Define("The auction is paused.", "竞价已中止。");
     public static readonly Refusal OffersRest = Define(
         "The auction is between bidding stages and is not accepting offers. Wait for the next stage to begin.",
         "当前时段不接受报价。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
     public static readonly Refusal PriceAtCeiling = Define(
         "No more offers are accepted, because bidding has reached the auction's maximum price. A lottery will "
         + "decide the winner.",
@@ -88,10 +88,10 @@ public static class AuctionRefusal
         "Open bidding has ended, because it reached the auction's maximum price. Each remaining bidder can submit "
         + "one sealed final offer instead.",
         "报价已达到最高限价，继续参加的竞买人各密封递交一次报价。");
-    public static readonly Refusal OffersOver = Define("The bidding period has ended.", "竞价时间已结束。", "docs/specification.md 挂牌与限时竞价");
+    public static readonly Refusal OffersOver = Define("The bidding period has ended.", "竞价时间已结束。", "docs/concepts/procedure.md 挂牌与限时竞价");
     public static readonly Refusal AuctionStageOther = Define(
         "This action is not available at the auction's current stage.",
-        "竞价不在该操作的阶段。", "docs/specification.md 挂牌与限时竞价");
+        "竞价不在该操作的阶段。", "docs/concepts/procedure.md 挂牌与限时竞价");
 
     // ---- The auction firm (拍卖机构)
     public static readonly Refusal AuctionFirmUnavailable = Define(
@@ -135,7 +135,7 @@ public static class AuctionRefusal
     public static readonly Refusal JointBidUnconfirmed = Define(
         "Not all members have confirmed the joint bid.",
         "联合竞买的成员尚未全部确认。");
-    public static readonly Refusal DepositMissing = Define("The deposit has not arrived in full.", "保证金未足额到账。", "docs/specification.md 保证金");
+    public static readonly Refusal DepositMissing = Define("The deposit has not arrived in full.", "保证金未足额到账。", "docs/concepts/procedure.md 保证金");
     public static readonly Refusal DepositArrivedLate = Define(
         "The deposit is not recorded as arriving before the deadline. If it arrived on time, ask finance staff "
         + "to confirm the time from the bank receipt.",
@@ -145,7 +145,7 @@ public static class AuctionRefusal
         + "remain valid beyond the end of the auction.",
         "公告不接受保函，或者保函有效期未超过竞价结束之日。");
     public static readonly Refusal BidderNotAdmitted = Define(
-        "The bidder's qualification and deposit have not been confirmed.", "竞买资格和保证金尚未确认。", "docs/specification.md 保证金");
+        "The bidder's qualification and deposit have not been confirmed.", "竞买资格和保证金尚未确认。", "docs/concepts/procedure.md 保证金");
     public static readonly Refusal AuctionGuaranteeExpired = Define(
         "The guarantee that you provided as your auction deposit has expired. Renew it and ask the trading centre's "
         + "finance staff to record the renewal.",
@@ -167,7 +167,7 @@ public static class AuctionRefusal
         "The bidder is out of the auction, because it missed the deadline to confirm that it would continue "
         + "bidding.",
         "未在规定时间内确认继续的，不再参加。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
 
     // ---- The content and price of offers
     public static readonly Refusal OfferOutdated = Define(
@@ -181,7 +181,7 @@ public static class AuctionRefusal
     public static readonly Refusal OfferBeyondLimit = Define(
         "The price or quantity in your offer exceeds the largest value that the system accepts.",
         "报价或者数量超过可以填报的最大值。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
     public static readonly Refusal TooManyAuctionOffers = Define("The auction has reached its limit of offers.", "报价次数已达上限。");
     public static readonly Refusal QuantityNotBetter = Define(
         "Bidders now compete on how much they will build, such as public housing. Keep the price unchanged and "
@@ -217,12 +217,12 @@ public static class AuctionRefusal
     public static readonly Refusal PriceSealedAlready = Define(
         "Your organisation has already submitted its sealed price for this auction and cannot change it.",
         "已经密封递交，不得更改。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
     public static readonly Refusal SealedPriceWrong = Define(
         "The sealed price file does not match your organisation, this auction or the auction's encryption "
         + "certificates. Create the file again for this auction.",
         "文件没有按本次竞价密封给保管方，或者不是本单位的。",
-        "docs/sealing.md B");
+        "docs/spec/sealing.md B");
     public static readonly Refusal PriceHalfReleased = Define(
         "To open the auction's sealed prices, the trading centre and the supervisor must each submit their part of "
         + "the decryption key. Either yours is already submitted, or a part is still missing.",
@@ -231,7 +231,7 @@ public static class AuctionRefusal
         "The partial decryption key that you submitted is not the one issued to you for opening this auction's "
         + "sealed prices.",
         "不是密封给该保管方的内容。",
-        "docs/sealing.md B");
+        "docs/spec/sealing.md B");
 
     // ---- Other refusals
     public static readonly Refusal AuctionReasonNeeded = Define(
@@ -257,7 +257,7 @@ public static class AuctionRefusal
     public static readonly Refusal LetterNotDue = Define(
         "The deadline for signing the sale confirmation letter has not passed yet.",
         "签署成交确认书的期限尚未届满。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
     public static readonly Refusal InstalmentNotOverdue = Define(
         "The buyer cannot be treated as late in paying. Its payments and deposit cover all amounts whose due dates "
         + "have passed.",
@@ -281,7 +281,7 @@ public static class AuctionRefusal
         "The time chosen for resuming the auction is too soon. Give bidders advance notice at least as long as the "
         + "auction's bidding countdown.",
         "限时竞价恢复前须提前告知竞买人，提前的时间不短于一次计时。",
-        "docs/auctions.md");
+        "docs/concepts/transactions/auctions.md");
 
     // ---- Hearings (告知与申辩)
 
@@ -310,7 +310,7 @@ public static class AuctionRefusal
         "The recorded auction result differs from the one that you are countersigning. Keep your receipts and "
         + "notify the supervisor.",
         "竞价结果与见证书所载不同：请保存回执，并告知监督部门。",
-        "docs/specification.md 挂牌与限时竞价");
+        "docs/concepts/procedure.md 挂牌与限时竞价");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

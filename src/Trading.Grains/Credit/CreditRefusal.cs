@@ -9,7 +9,7 @@ namespace Trading.Grains.Credit;
 /// </summary>
 public static class CreditRefusal
 {
-    private const string Source = "docs/credit.md";
+    private const string Source = "docs/concepts/parties/credit.md";
 
     private static readonly List<Refusal> _all = [];
 

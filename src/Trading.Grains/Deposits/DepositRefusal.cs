@@ -24,7 +24,7 @@ public static class DepositRefusal
     public static readonly Refusal DepositReturnedAlready = Is("This deposit has already been refunded.", "该保证金已经退还。");
     public static readonly Refusal DepositIsForfeited = Is(
         "The deposit is forfeited because the buyer is in default.",
-        "竞得人违约，保证金不予退还。", "docs/specification.md 保证金");
+        "竞得人违约，保证金不予退还。", "docs/concepts/procedure.md 保证金");
     public static readonly Refusal DepositIsSetOff = Is(
         "The deposit has already been applied to the purchase price.", "保证金已经抵作价款。", "招标拍卖挂牌出让国有建设用地使用权规定 第二十一条");
     public static readonly Refusal NothingToSetOff = Is(
@@ -41,7 +41,7 @@ public static class DepositRefusal
     public static readonly Refusal DepositIsFrozen = Is(
         "The deposit cannot be refunded while the bidder is still taking part in the auction.",
         "保证金在竞价结束前冻结，不得退还。",
-        "docs/specification.md 保证金");
+        "docs/concepts/procedure.md 保证金");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

@@ -71,7 +71,7 @@ public static class ExpertRefusal
         "The list of experts has changed since you viewed it. Reload the page and check the list again.",
         "名单与您看到的已经不同，请刷新后重新核对。");
     public static readonly Refusal EnteredBySame = Is(
-        "The person who entered the experts cannot approve them.", "录入人员不得审核。", "docs/specification.md 三科室相互制约");
+        "The person who entered the experts cannot approve them.", "录入人员不得审核。", "docs/concepts/procedure.md 三科室相互制约");
     public static readonly Refusal ExpertUnbound = Is(
         "The experts cannot be approved in bulk, because some have not linked a digital certificate to their "
         + "account. Approve them one by one, or wait until all have linked one.",

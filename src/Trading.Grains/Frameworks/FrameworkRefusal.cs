@@ -31,7 +31,7 @@ public static class FrameworkRefusal
     public static readonly Refusal FrameworkMalformed = Is(
         "A field in this framework agreement request is missing or invalid. Check its format and length.",
         "有内容缺失、过长或者格式不符。",
-        "docs/frameworks.md");
+        "docs/concepts/methods/frameworks.md");
     public static readonly Refusal FrameworkGroundUnknown = Is(
         "The selected legal ground does not permit this type of framework agreement (open or closed).",
         "不属于可以采用该种框架协议的情形。", Regulation + "第三条、第十条");
@@ -57,7 +57,7 @@ public static class FrameworkRefusal
     public static readonly Refusal FrameworkFull = Is(
         "This framework agreement cannot take another entry of this kind (supplier, application, offer, suspension "
         + "or order), because the limit has been reached.",
-        "该框架协议的供应商、申请、报价、暂停或者采购的数量已达上限。", "docs/frameworks.md");
+        "该框架协议的供应商、申请、报价、暂停或者采购的数量已达上限。", "docs/concepts/methods/frameworks.md");
 
     // ---- Admitted suppliers (入围供应商)
     public static readonly Refusal EntrantNoReturn = Is(

@@ -38,24 +38,37 @@ public sealed partial class LinksTests
             Assert.True(sources.Any(source => source.Contains(filter, StringComparison.Ordinal)), $"No test matches {filter}."));
     }
 
-    /// <summary>
-    /// Refusal messages and rule packs cite pages such as docs/sealing.md. Each of those pages is only a stub that
-    /// links to the real page. The real page must contain the words that the citation refers to.
-    /// </summary>
     [Fact]
-    public void Each_docs_page_cited_in_the_source_links_to_a_page_that_contains_the_cited_words()
+    public void Each_docs_page_cited_in_the_source_contains_the_cited_words()
     {
-        var cited = Files.Where(file => IsIn("src", file) && Path.GetExtension(file) is ".cs" or ".json")
-            .SelectMany(file => Citations().Matches(File.ReadAllText(file)))
-            .Select(one => (Page: one.Groups[1].Value, Words: one.Groups[2].Value.Trim())).Distinct().ToArray();
+        var cited = CitationsInSource();
 
         Assert.True(cited.Length > 20, "the citations were not found");
         Assert.All(cited, one =>
         {
-            var target = Assert.Single(TargetsOf(PathOf(one.Page)));
-            Assert.Contains(one.Words, File.ReadAllText(target), StringComparison.Ordinal);
+            var page = IsPointer(one.Page) ? Assert.Single(TargetsOf(one.Page)) : one.Page;
+            Assert.Contains(one.Words, File.ReadAllText(page), StringComparison.Ordinal);
         });
     }
+
+    /// <summary>A recorded event and a released rule pack cannot change, so they keep a page's former path.</summary>
+    [Fact]
+    public void Only_stored_texts_cite_a_former_path() => Assert.Equal(
+        ["开启少于三家", "抽取专家", "澄清"],
+        CitationsInSource().Where(one => IsPointer(one.Page)).Select(one => one.Words).Order(StringComparer.Ordinal));
+
+    [Theory]
+    [InlineData("docs/auctions.md")]
+    [InlineData("docs/bills.md")]
+    [InlineData("docs/complaints.md")]
+    [InlineData("docs/credit.md")]
+    [InlineData("docs/frameworks.md")]
+    [InlineData("docs/invitations.md")]
+    [InlineData("docs/sealing.md")]
+    [InlineData("docs/specification.md")]
+    [InlineData("docs/talks.md")]
+    public void A_path_that_released_refusals_cite_leads_to_one_page(string path) =>
+        Assert.Single(TargetsOf(PathOf(path)));
 
     [Fact]
     public void Every_page_in_a_folder_of_the_manual_is_linked_from_an_index()
@@ -66,6 +79,16 @@ public sealed partial class LinksTests
 
         Assert.Empty(pages.Except(indexed));
     }
+
+    private static (string Page, string Words)[] CitationsInSource() =>
+    [
+        .. Files.Where(file => IsIn("src", file) && Path.GetExtension(file) is ".cs" or ".json")
+            .SelectMany(file => Citations().Matches(File.ReadAllText(file)))
+            .Select(one => (PathOf(one.Groups[1].Value), one.Groups[2].Value.Trim())).Distinct(),
+    ];
+
+    /// <summary>A page at the top of docs/ only links to the page that replaced it.</summary>
+    private static bool IsPointer(string page) => Path.GetDirectoryName(page) == PathOf("docs");
 
     private static string PathOf(string relative) => Path.GetFullPath(relative, GeneratedManualPage.Root);
 
@@ -101,7 +124,7 @@ public sealed partial class LinksTests
     [GeneratedRegex(@"\]\(([^)\s]+)\)")]
     private static partial Regex Links();
 
-    [GeneratedRegex(@"(?<=[""；])(docs/[a-z-]+\.md)([^"";；{]*)")]
+    [GeneratedRegex(@"(?<=[""；])(docs/[a-z/-]+\.md)([^"";；{]*)")]
     private static partial Regex Citations();
 
     [GeneratedRegex(@"^ *```.*?^ *```", RegexOptions.Multiline | RegexOptions.Singleline)]

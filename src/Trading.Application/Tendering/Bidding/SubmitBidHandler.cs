@@ -23,7 +23,7 @@ internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore docu
         nameof(StatementUnreadable),
         "The signed bid statement is not in the required format (submit/1 or replace/1).",
         "声明不是 submit/1 或 replace/1 记录。",
-        "docs/sealing.md submit/1");
+        "docs/spec/sealing.md submit/1");
 
     private static readonly Refusal FileNotUploaded = new(
         nameof(FileNotUploaded), "You have not completely uploaded a file listed in the statement.", "声明所列文件未由您完整上传。",

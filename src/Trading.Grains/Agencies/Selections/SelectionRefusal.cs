@@ -8,7 +8,7 @@ namespace Trading.Grains.Selections;
 /// <summary>Selection refusals, in order of precedence. Those of the draw are in <see cref="DrawRoundRefusal"/>.</summary>
 public static class SelectionRefusal
 {
-    private const string Source = "docs/specification.md 网上中介超市";
+    private const string Source = "docs/concepts/procedure.md 网上中介超市";
 
     private static readonly List<Refusal> _all = [];
 
@@ -66,7 +66,7 @@ public static class SelectionRefusal
         "The partial decryption key that you submitted is not the one issued to you for opening the agencies' "
         + "sealed quotes.",
         "不是密封给该保管方的内容。",
-        "docs/sealing.md 密封报价");
+        "docs/spec/sealing.md 密封报价");
     public static readonly Refusal QuoteHalfReleased = Define(
         "To open the agencies' sealed quotes, the trading centre and the supervisor must each submit their part of "
         + "the decryption key. Either yours is already submitted, or a part is still missing.",

@@ -22,7 +22,8 @@ public static class DrawRefusal
     public static readonly Refusal DrawPartyOther = Is(
         "Your organisation is not a participant in this expert draw.", "该人员所在单位不是本次抽取的参与方。", "招标投标法 第三十七条");
     public static readonly Refusal DrawStageOther = Is(
-        "This action is not available at the current stage of the expert draw.", "抽取不在该操作的阶段。", "docs/sealing.md 抽取");
+        "This action is not available at the current stage of the expert draw.", "抽取不在该操作的阶段。",
+        "docs/spec/sealing.md 抽取");
     public static readonly Refusal DrawTermsMalformed = Is(
         "One of the conditions for drawing experts is missing or invalid.", "抽取条件不完整或者格式不对。", "招标投标法实施条例 第四十六条");
     public static readonly Refusal RoomNamed = Is(
@@ -37,7 +38,7 @@ public static class DrawRefusal
     public static readonly Refusal DrawTermsOther = Is(
         "The terms that you are signing differ from those recorded for this expert draw or direct appointment.",
         "与已录入的抽取条件不一致。",
-        "docs/specification.md 抽取专家");
+        "docs/concepts/procedure.md 抽取专家");
     public static readonly Refusal DrawPoolNotLent = Is(
         "Experts in this specialty cannot be drawn from that region without a current expert-sharing agreement.",
         "没有生效的共享协议，不能从该区域抽取这一专业的专家。",
@@ -59,34 +60,34 @@ public static class DrawRefusal
         "招标投标法实施条例 第四十六条");
     public static readonly Refusal DrawTooEarly = Is(
         "It is too early to draw: experts must be drawn shortly before the evaluation.",
-        "未到抽取时间：专家应在评审前较短时间内抽取。", "财库〔2016〕198号；docs/specification.md 抽取专家");
+        "未到抽取时间：专家应在评审前较短时间内抽取。", "财库〔2016〕198号；docs/concepts/procedure.md 抽取专家");
     public static readonly Refusal MeetingBeforeOpening = Is(
-        "The evaluation cannot be scheduled before the bid opening.", "评审时间早于开标时间。", "招标投标法 第三十四条；docs/specification.md 抽取专家");
+        "The evaluation cannot be scheduled before the bid opening.", "评审时间早于开标时间。", "招标投标法 第三十四条；docs/concepts/procedure.md 抽取专家");
     public static readonly Refusal NothingToEvaluate = Is(
-        "This lot has no pending evaluation.", "本标段没有待进行的评审。", "docs/specification.md 抽取专家");
+        "This lot has no pending evaluation.", "本标段没有待进行的评审。", "docs/concepts/procedure.md 抽取专家");
     public static readonly Refusal DrawTooLate = Is(
         "The evaluation's start time has already passed. An expert draw needs a start time in the future.",
         "评审时间已到。",
-        "docs/specification.md 抽取专家");
+        "docs/concepts/procedure.md 抽取专家");
     public static readonly Refusal DrawJoinedAlready = Is(
         "Someone has already joined this expert draw in your role. That person must complete the draw with their "
         + "own certificate.",
         "本方已经有人参加，其他方的信封可能已经封给该证书。",
-        "docs/sealing.md 抽取");
+        "docs/spec/sealing.md 抽取");
     public static readonly Refusal DrawCertificateOther = Is(
         "Use the same encryption certificate that was used to join this expert draw. The other participants "
         + "encrypted their data for that certificate.",
         "与本方参加抽取时登记的加密证书不是同一张，其他方的信封封给的是那一张：请换用那一张。",
-        "docs/sealing.md 抽取");
+        "docs/spec/sealing.md 抽取");
     public static readonly Refusal DrawSecretReused = Is(
         "The secret random number that you contributed to this draw was already revealed in another draw. Generate "
         + "a new one.",
         "该随机数已在另一次抽取中揭示，请重新生成。",
-        "docs/sealing.md 抽取");
+        "docs/spec/sealing.md 抽取");
     public static readonly Refusal DrawHeaderWrong = Is(
         "The list of drawn experts must be encrypted for both the centre and the supervisor.",
         "密封名单没有封给中心与监督部门。",
-        "docs/sealing.md 密封名单");
+        "docs/spec/sealing.md 密封名单");
     public static readonly Refusal SeatNotCalled = Is(
         "This expert cannot be invited yet. Reserve experts must be invited in the order in which they were drawn.",
         "还没有轮到该序号：候补严格按抽取顺序递补。",
@@ -107,7 +108,7 @@ public static class DrawRefusal
         "You cannot approve your own request to reprint the expert draw's result. The other party (the centre or "
         + "the supervisor) must approve it and print the copy.",
         "您已提出加印，须由另一保管方确认并打印。",
-        "docs/sealing.md 密封名单");
+        "docs/spec/sealing.md 密封名单");
     public static readonly Refusal UndoTooLate = Is(
         "An expert's reply to an invitation can be undone only within one minute, and only before the next expert "
         + "is notified.",
@@ -139,7 +140,7 @@ public static class DrawRefusal
     public static readonly Refusal MeetingStands = Is(
         "The evaluation can be rescheduled only if it was due to take place while the tender was suspended.",
         "评审时间没有落在暂停期内，不另定时间。",
-        "docs/complaints.md 暂停");
+        "docs/concepts/supervision/complaints.md 暂停");
     public static readonly Refusal UnsealTooEarly = Is(
         "The list of drawn experts cannot be unsealed until 30 minutes before the evaluation.",
         "评审开始前三十分钟之内方可启封。",
@@ -150,9 +151,10 @@ public static class DrawRefusal
     public static readonly Refusal NamesHalfWrong = Is(
         "The partial key that you submitted is not the one issued to you for decrypting this list of experts.",
         "不是封给该保管方的内容。",
-        "docs/sealing.md 密封名单");
+        "docs/spec/sealing.md 密封名单");
     public static readonly Refusal NamesWrong = Is(
-        "The unsealed list of experts does not match the result of the draw.", "名单与抽中的序号不符。", "docs/sealing.md 密封名单");
+        "The unsealed list of experts does not match the result of the draw.", "名单与抽中的序号不符。",
+        "docs/spec/sealing.md 密封名单");
 
     /// <summary>All refusals, in order of precedence.</summary>
     public static ImmutableArray<Refusal> All { get; } = [.. _all];

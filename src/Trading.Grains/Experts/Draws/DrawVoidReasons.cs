@@ -70,7 +70,7 @@ public static class DrawVoidReasons
             "The centre and the supervisor jointly cancelled the evaluation before the list of experts was "
             + "unsealed.",
             "名单启封之前，两个保管方取消了本次评审。",
-            "docs/specification.md 抽取专家"),
+            "docs/concepts/procedure.md 抽取专家"),
         new(
             DrawRules.LotFailed,
             "The lot failed and will not be evaluated. Staff will tell the experts already invited not to attend.",

@@ -9,7 +9,7 @@ public static class TimeLimitRefusal
         nameof(BeyondCalendar),
         "The time limit cannot be calculated, because a date is outside the years covered by the working-day "
         + "calendar.",
-        "日期超出工作日历可推算的范围。", "docs/specification.md 日历");
+        "日期超出工作日历可推算的范围。", "docs/concepts/procedure.md 日历");
 
     /// <summary>
     /// Returns the <c>BeyondCalendar</c> refusal with the time limit's id and the calendar version attached.

@@ -6,47 +6,48 @@ namespace Trading.Grains.Rounds;
 public static class DrawRoundRefusal
 {
     public static readonly Refusal DrawNotParty = new(
-        nameof(DrawNotParty), "You are not a participant in this random draw.", "不是本次抽取的参与方。", "docs/sealing.md D.2");
+        nameof(DrawNotParty), "You are not a participant in this random draw.", "不是本次抽取的参与方。",
+        "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawRoundOver = new(
         nameof(DrawRoundOver),
         "You can take part in each round of the random draw only once, while that round is open.",
         "本轮已结束，或该方已完成。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawRoundNotBegun = new(
-        nameof(DrawRoundNotBegun), "This round of the draw has not begun.", "本轮尚未开始。", "docs/sealing.md D.2");
+        nameof(DrawRoundNotBegun), "This round of the draw has not begun.", "本轮尚未开始。", "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawCommitmentEqual = new(
         nameof(DrawCommitmentEqual),
         "Each participant must contribute their own secret random number to this draw. Yours duplicates another "
         + "participant's, so generate a new one.",
         "与其他方的承诺值相同。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawRevealWrong = new(
         nameof(DrawRevealWrong),
         "The random number that you revealed differs from the one that you locked in at the start of this draw.",
         "揭示值与承诺不符。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawShareWrong = new(
         nameof(DrawShareWrong),
         "The partial key that you submitted cannot be used to recover that participant's encrypted random number in "
         + "this draw.",
         "份额与信封不符。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawStillInTime = new(
         nameof(DrawStillInTime),
         "This participant still has time to complete the current round of the draw.",
         "该方本轮时间未到。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
 
     public static readonly Refusal DrawEnvelopeMisaddressed = new(
         nameof(DrawEnvelopeMisaddressed),
         "Your random number for this draw was encrypted with the wrong certificates. Encrypt the same number with "
         + "the other participants' current certificates and submit it again.",
         "信封不是封给其他各方现用证书的。请更正信封，以同一随机数重新承诺。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
 }

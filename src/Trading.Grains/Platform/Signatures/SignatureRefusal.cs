@@ -55,11 +55,11 @@ public static class SignatureRefusal
         nameof(StatementMalformed),
         "The signed statement is not in the required format.",
         "声明文本格式不符。",
-        "docs/sealing.md 记录登记表");
+        "docs/spec/sealing.md 记录登记表");
 
     public static readonly Refusal StatementDiffers = new(
         nameof(StatementDiffers),
         "A field in the signed statement differs from the value that the platform expects.",
         "声明字段与应有内容不一致。",
-        "docs/sealing.md 记录登记表");
+        "docs/spec/sealing.md 记录登记表");
 }

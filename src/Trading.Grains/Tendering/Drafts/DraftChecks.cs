@@ -143,7 +143,7 @@ public static class DraftChecks
                 : content.Needed > draft.Custodians.Length ? CheckOutcome.Failed : CheckOutcome.Passed,
             $"保管人至少两名，且不少于开启所需的 {content.Needed} 名。",
             $"There must be at least two custodians, and no fewer than the {content.Needed} needed to open bids.",
-            "docs/sealing.md policy/1");
+            "docs/spec/sealing.md policy/1");
     }
 
     /// <summary>

@@ -76,7 +76,7 @@ public static class DraftRefusal
         "CustodianUnfit",
         "List each key custodian only once, with valid signing and encryption certificates.",
         "保管人重复，或其证书不可用于此。",
-        "docs/sealing.md policy/1");
+        "docs/spec/sealing.md policy/1");
 
     /// <summary>The required remarks or reason are missing or too long.</summary>
     public static readonly Refusal RemarksMissing = new(

@@ -18,7 +18,8 @@ public static class EvaluationRefusal
 
     // ---- Evaluation stage and timing
     public static readonly Refusal EvaluationStageOther = Define(
-        "This action is not available at the evaluation's current stage.", "评标不在该操作的阶段。", "docs/specification.md 评标");
+        "This action is not available at the evaluation's current stage.", "评标不在该操作的阶段。",
+        "docs/concepts/procedure.md 评标");
     public static readonly Refusal MemberWithdrew = Define(
         "This member has withdrawn from the committee because of a conflict of interest.", "该评委已声明回避。", "招标投标法 第三十七条");
 
@@ -145,7 +146,7 @@ public static class EvaluationRefusal
         "The time allowed for answering a clarification request must be at least 10 minutes (30 where government "
         + "procurement rules require it) and at most 7 days.",
         "答复澄清的时间过短或过长。",
-        "docs/specification.md 澄清");
+        "docs/concepts/procedure.md 澄清");
     public static readonly Refusal TooManyClarifications = Define(
         "The committee has reached its limit of clarification requests.", "澄清要求已达上限。", "招标投标法 第三十九条");
     public static readonly Refusal DiscussionLimit = Define(
@@ -229,7 +230,7 @@ public static class EvaluationRefusal
         "No further committee member can take part in blind scoring of this lot. Each member sees the bids in a "
         + "separate random order, and all the prepared orders have been used.",
         "本标段的暗标排序密钥已经用完，不能再由他人暗评。",
-        "docs/sealing.md D.8");
+        "docs/spec/sealing.md D.8");
     public static readonly Refusal NamesKnown = Define(
         "A page of a bid can be masked to hide the bidder's identity only during blind scoring.",
         "现在不是暗标评审，不需要遮盖页面。", "公共资源交易中心招标投标现场管理暂行办法 第十三条");
@@ -238,7 +239,7 @@ public static class EvaluationRefusal
         "该投标文件没有这一页，或者遮盖的页面已达上限。",
         "公共资源交易中心招标投标现场管理暂行办法 第十三条");
     public static readonly Refusal SheetSigned = Define(
-        "A signed score sheet cannot be changed.", "评分表签署后不得更改。", "docs/specification.md 评标");
+        "A signed score sheet cannot be changed.", "评分表签署后不得更改。", "docs/concepts/procedure.md 评标");
     public static readonly Refusal DemonstrationNotAwaited = Define(
         "This bidder's demonstration to the committee is not required, or is not at a stage that allows this "
         + "action.",
@@ -271,10 +272,10 @@ public static class EvaluationRefusal
     public static readonly Refusal SheetNotAsCommitted = Define(
         "The content of this score sheet differs from what the member signed when submitting it.",
         "密封的评分表与所承诺的摘要不符。",
-        "docs/sealing.md sheet/1");
+        "docs/spec/sealing.md sheet/1");
     public static readonly Refusal SheetsIncomplete = Define(
         "The committee's sealed score sheets must be opened together. Include every submitted sheet and no others.",
-        "评分表须在全部收齐后一并开启。", "docs/sealing.md sheet/1");
+        "评分表须在全部收齐后一并开启。", "docs/spec/sealing.md sheet/1");
     public static readonly Refusal ScoreNotCorrectable = Define(
         "A submitted score sheet can be corrected only while another member is still scoring, and at most 50 times.",
         "已密封的评分表只能在其他评委尚未全部提交时更正，最多 50 次。",
@@ -388,7 +389,8 @@ public static class EvaluationRefusal
     public static readonly Refusal NotChangeable = Define(
         "Only requirements and contract terms that the documents declared changeable can be changed.", "只能变动采购文件事先写明可能变动的技术、服务要求和合同草案条款。", Tenders.NegotiationCitations.Changes);
     public static readonly Refusal TooManyRounds = Define(
-        "A negotiation can have at most 50 rounds and 50 proposed changes.", "最多进行 50 轮，最多提出 50 项变动。", "docs/talks.md");
+        "A negotiation can have at most 50 rounds and 50 proposed changes.", "最多进行 50 轮，最多提出 50 项变动。",
+        "docs/concepts/methods/negotiation.md");
     public static readonly Refusal ChangeUnknown = Define(
         "This proposed change to the requirements is not waiting for confirmation.",
         "这项变动不在等待确认。",
@@ -397,7 +399,8 @@ public static class EvaluationRefusal
         "Negotiate the current requirements with all remaining suppliers before requesting final offers.",
         "先就现行的采购需求与仍在参加的全部供应商谈一轮，再要求最后报价。", Tenders.NegotiationCitations.Changes);
     public static readonly Refusal TalkTime = Define(
-        "Give suppliers between 30 minutes and 7 days to respond.", "给供应商的时间不少于三十分钟，不超过七日。", "docs/talks.md");
+        "Give suppliers between 30 minutes and 7 days to respond.", "给供应商的时间不少于三十分钟，不超过七日。",
+        "docs/concepts/methods/negotiation.md");
     public static readonly Refusal RoundUnknown = Define(
         "A supplier can respond only to the current negotiation round, and only once.",
         "这一轮没有在等该供应商的响应：已经响应过，或者不是当前的一轮。",
@@ -418,7 +421,7 @@ public static class EvaluationRefusal
     public static readonly Refusal OfferEnvelopeMalformed = Define(
         "The encrypted final offer must be base64 text of at most 16,384 characters.",
         "数字信封不是 16,384 个字符以内的 base64 文本。",
-        "docs/talks.md");
+        "docs/concepts/methods/negotiation.md");
     public static readonly Refusal LastOffersRunning = Define(
         "The deadline for final offers has not passed yet.", "提交最后报价的时间还没有截止。", Tenders.NegotiationCitations.LastOffers);
     public static readonly Refusal OfferReleaseNotAsked = Define(

@@ -24,33 +24,33 @@ public static class OpeningRefusal
     public static readonly Refusal NoSession = new(
         nameof(NoSession),
         "The required opening or evaluation session has not been started for this lot.",
-        "该标段没有开标会话。", "docs/sealing.md C.3");
+        "该标段没有开标会话。", "docs/spec/sealing.md C.3");
 
     public static readonly Refusal SessionClosed = new(
         nameof(SessionClosed),
         "The session cannot continue, because the server was restarted. The attestation officer and the "
         + "supervisor must submit their shares of the session key.",
-        "系统已重启，须由见证人与监督人共同确认恢复开标。", "docs/sealing.md C.3");
+        "系统已重启，须由见证人与监督人共同确认恢复开标。", "docs/spec/sealing.md C.3");
 
     public static readonly Refusal SessionOpen = new(
         nameof(SessionOpen),
             "The session does not need to be restored, because the server still has its key.",
-            "开标没有中断，无需恢复。", "docs/sealing.md C.3");
+            "开标没有中断，无需恢复。", "docs/spec/sealing.md C.3");
 
     public static readonly Refusal KeeperUnfit = new(
         nameof(KeeperUnfit), "Each key-share holder must have the required role and a valid encryption certificate.",
-        "保管人证书不是该角色人员的有效加密证书。", "docs/sealing.md C.3");
+        "保管人证书不是该角色人员的有效加密证书。", "docs/spec/sealing.md C.3");
 
     public static readonly Refusal HalfWrong = new(
         nameof(HalfWrong),
         "The submitted key share is not the one issued to your role for this session.",
-        "提交的并非所保管的那一份开标密钥。", "docs/sealing.md C.3");
+        "提交的并非所保管的那一份开标密钥。", "docs/spec/sealing.md C.3");
 
     public static readonly Refusal EnvelopeUnreadable = new(
         nameof(EnvelopeUnreadable),
         "The submitted data cannot be read. It must be encrypted for the current session and have the expected "
         + "content.",
-        "信封无法用本场开标密钥打开，或内容不符。", "docs/sealing.md C.3");
+        "信封无法用本场开标密钥打开，或内容不符。", "docs/spec/sealing.md C.3");
 
     public static readonly Refusal CopyMissing = new(
         nameof(CopyMissing),
@@ -61,5 +61,5 @@ public static class OpeningRefusal
         nameof(LogBehind),
         "Some earlier events have not been published in the public log yet. Try again after the log's next "
         + "update.",
-        "公开日志尚未包含此前全部操作，请在下一批次后再开始。", "docs/sealing.md E");
+        "公开日志尚未包含此前全部操作，请在下一批次后再开始。", "docs/spec/sealing.md E");
 }

@@ -31,14 +31,14 @@ public static class TenderRefusal
     public static readonly Refusal ActedInOtherDepartment = Define(
         "Your certificate has already been used for another department on this tender. One person cannot act for "
         + "two departments.",
-        "该证书已在本项目的其他科室办理过业务，一人不得跨科室。", "docs/specification.md 三科室相互制约");
+        "该证书已在本项目的其他科室办理过业务，一人不得跨科室。", "docs/concepts/procedure.md 三科室相互制约");
     public static readonly Refusal DeskElsewhere = Define(
         "Another department of the trading centre is currently handling this tender.",
-        "项目现由其他科室办理。", "docs/specification.md 移交");
+        "项目现由其他科室办理。", "docs/concepts/procedure.md 移交");
     public static readonly Refusal NotOfThisMethod = Define(
         "This step is not part of the procurement method that this tender uses.",
         "本项目的采购方式没有这个环节。",
-        "docs/invitations.md");
+        "docs/concepts/methods/invitations.md");
 
     // ---- Stage and timing
     public static readonly Refusal MandateInForce = Define(
@@ -66,7 +66,7 @@ public static class TenderRefusal
         "The bid deadline passed while the tender was suspended. Bidding stays open until a new deadline is "
         + "published and reached.",
         "投标截止时间在暂停期间届满：重新公布之前继续接收投标文件。",
-        "docs/specification.md 暂停");
+        "docs/concepts/procedure.md 暂停");
     public static readonly Refusal DeadlineHeld = Define(
         "The bids cannot be opened yet, because there was an outage before the bid deadline. The tenderee must "
         + "first decide whether to extend the deadline.",
@@ -94,11 +94,11 @@ public static class TenderRefusal
     public static readonly Refusal OpeningNotCalled = Define(
         "The time of this bid opening has not been announced yet.",
         "尚未通知第二信封的开标时间。",
-        "docs/specification.md 双信封");
+        "docs/concepts/procedure.md 双信封");
     public static readonly Refusal LotsNotFinished = Define(
         "A lot of this tender is still in progress. Every lot must first be awarded or declared failed.",
         "尚有标段未中标也未流标。",
-        "docs/specification.md 移交");
+        "docs/concepts/procedure.md 移交");
     public static readonly Refusal PublicityOver = Define(
         "The public notice period has ended, so objections to the result are no longer accepted.", "公示期已满，不再受理对评标结果的异议。",
         "招标投标法实施条例 第五十四条");
@@ -142,9 +142,9 @@ public static class TenderRefusal
     public static readonly Refusal CustodiansThere = Define(
         "This action is needed only when the bid opening is waiting for an absent key custodian.",
         "没有缺席的保管人。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
     public static readonly Refusal CustodiansAwaited = Define(
-        "The key custodians still have time to join the bid opening.", "等待保管人的时限未满。", "docs/sealing.md C.3");
+        "The key custodians still have time to join the bid opening.", "等待保管人的时限未满。", "docs/spec/sealing.md C.3");
     public static readonly Refusal ContractStillDue = Define(
         "The deadline for signing the contract has not passed. Until then, a party can record only its own "
         + "refusal to sign.",
@@ -164,23 +164,23 @@ public static class TenderRefusal
         "This bidder has no active bid for this lot.", "该主体在此没有有效的投标文件。");
     public static readonly Refusal NotCustodian = Define(
         "This certificate does not belong to any of this tender's key custodians.",
-        "该证书不是本项目保管人的证书。", "docs/sealing.md policy/1");
+        "该证书不是本项目保管人的证书。", "docs/spec/sealing.md policy/1");
     public static readonly Refusal CustodyAlreadyAccepted = Define(
         "This key custodian has already passed the test of its decryption key.",
-        "该保管人已完成密钥验证。", "docs/sealing.md C.3");
+        "该保管人已完成密钥验证。", "docs/spec/sealing.md C.3");
     public static readonly Refusal CustodianKeyUnknown = Define(
         "This key custodian has no valid replacement key to confirm. The trading centre must verify the custodian's "
         + "identity first.",
         "该保管人没有待确认的新密钥：应先由交易中心确认本人。",
-        "docs/sealing.md F.8");
+        "docs/spec/sealing.md F.8");
     public static readonly Refusal TooManyCustodyTests = Define(
         "This key custodian has already requested the maximum number of tests of its decryption key.",
         "该保管人申请验证密钥的次数已达上限。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
     public static readonly Refusal CustodyTestMissing = Define(
         "No test of this key custodian's decryption key has been started. Start one first.",
         "没有为该保管人密钥准备的验证密文。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
     public static readonly Refusal CommitteeNamed = Define(
         "The evaluation committee has already been formed.",
         "评标委员会已组建。");
@@ -199,14 +199,14 @@ public static class TenderRefusal
     public static readonly Refusal SharesNotFailed = Define(
         "You can submit your bid's recovery key only after decryption with the custodians' keys has failed.",
         "该投标文件的保管份额并未失败。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
     public static readonly Refusal DrawNotNeeded = Define(
         "This lot has no random draw waiting to be held.", "该标段现在没有需要抽取的，或已抽取。");
     public static readonly Refusal DrawNotParty = Define(DrawRoundRefusal.DrawNotParty);
     public static readonly Refusal DrawNeedsAuthority = Define(
         "The random draw has been declared void twice, so the supervisor must start the next attempt.",
         "两次抽取无效，须由监督人先行启动。",
-        "docs/sealing.md D.2");
+        "docs/spec/sealing.md D.2");
     public static readonly Refusal DrawRoundOver = Define(DrawRoundRefusal.DrawRoundOver);
     public static readonly Refusal DrawRoundNotBegun = Define(DrawRoundRefusal.DrawRoundNotBegun);
 
@@ -246,7 +246,7 @@ public static class TenderRefusal
     public static readonly Refusal HandOverNotNext = Define(
         "The tender can be handed over only to the next department. The order is reception, organisation, "
         + "attestation.",
-        "项目不能移交给该科室。", "docs/specification.md 移交");
+        "项目不能移交给该科室。", "docs/concepts/procedure.md 移交");
     public static readonly Refusal TermsMalformed = Define(
         "A field in the tender documents is missing, has a value that is not allowed, or conflicts with another "
         + "field.",
@@ -270,12 +270,12 @@ public static class TenderRefusal
     public static readonly Refusal PolicyMalformed = Define(
         "The bid opening rules cannot be used. They must match the tender's lots and bid sections, list each key "
         + "custodian once with valid certificates, and require bidders to decrypt their own bids.",
-        "开标规则不可用。", "docs/sealing.md policy/1");
+        "开标规则不可用。", "docs/spec/sealing.md policy/1");
     public static readonly Refusal ScheduleMalformed = Define(
         "The tender schedule has an invalid date. Its issue date cannot be in the future. The period for obtaining "
         + "the documents must end after it starts and by the bid deadline. An amendment cannot change when that "
         + "period starts.",
-        "时间表不可用。", "docs/sealing.md schedule/1");
+        "时间表不可用。", "docs/spec/sealing.md schedule/1");
     public static readonly Refusal OpeningNotAtDeadline = Define(
         "The bid opening time must be the same as the bid deadline.",
         "开标时间应为投标截止时间。", "招标投标法 第三十四条");
@@ -297,7 +297,7 @@ public static class TenderRefusal
         "招标投标法 第二十三条");
     public static readonly Refusal DeadlineAfterStop = Define(
         "The new deadline must restore the bidding time that remained when the tender was suspended.",
-        "暂停时剩余的投标时间应当补足。", "docs/specification.md 暂停");
+        "暂停时剩余的投标时间应当补足。", "docs/concepts/procedure.md 暂停");
     public static readonly Refusal DeadlineAfterOutage = Define(
         "After an outage, the new deadline must give bidders at least one more working hour and fall within "
         + "working hours (09:00 to 17:00 on working days).",
@@ -309,7 +309,7 @@ public static class TenderRefusal
     public static readonly Refusal SupersedesOther = Define(
         "The amended schedule must be based on the latest published version of the schedule.",
         "时间表未取代现行时间表。",
-        "docs/sealing.md schedule/1");
+        "docs/spec/sealing.md schedule/1");
     public static readonly Refusal DeadlineAdvanced = Define(
         "An amendment cannot move the bid deadline earlier.",
         "修改不得提前截止时间。", "招标投标法 第二十三条");
@@ -323,16 +323,16 @@ public static class TenderRefusal
     public static readonly Refusal CustodyTestWrong = Define(
         "The custodian's key test failed, because the test message was not decrypted correctly.",
         "这不是验证密文中的值。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
 
     // ---- Bidding (投标)
     public static readonly Refusal PartsIncomplete = Define(
         "Submit all sections of the bid together. Include each section once, in the order listed in the bid opening "
         + "rules.",
         "各部分须按规则顺序一次递交齐全。",
-        "docs/sealing.md policy/1");
+        "docs/spec/sealing.md policy/1");
     public static readonly Refusal FileSize = Define(
-        "A file is empty or above the size limit.", "文件为空或超过上限。", "docs/sealing.md B.3");
+        "A file is empty or above the size limit.", "文件为空或超过上限。", "docs/spec/sealing.md B.3");
     public static readonly Refusal HeaderMalformed = Define(
         "An encrypted bid file cannot be read, because its header is damaged or in the wrong format.",
         "密封文件头格式不符。", "电子招标投标办法 第二十六条");
@@ -343,11 +343,11 @@ public static class TenderRefusal
     public static readonly Refusal HeaderCustodians = Define(
         "The bid file must be encrypted for the key custodians listed in the bid opening rules, in the same order.",
         "密封文件的保管人与规则不符。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
     public static readonly Refusal HeaderBidderKeys = Define(
         "Submit the same bidder certificates that were used to encrypt the bid file.",
         "密封文件的投标人证书与所附证书不符。",
-        "docs/sealing.md B.3");
+        "docs/spec/sealing.md B.3");
     public static readonly Refusal ReceiptInvalid = Define(
         "This receipt does not match your bid or withdrawal. Provide the receipt that the trading centre signed for "
         + "it and, to recover a bid, the original files.",
@@ -376,7 +376,7 @@ public static class TenderRefusal
     // ---- Questions and written objections (答疑, 书面异议)
     public static readonly Refusal TextMalformed = Define(
         "Enter 1 to 2,000 characters in at most 40 paragraphs, without invisible characters.",
-        "须填写一至二千字的文字，不超过四十段，且不含不可见字符。", "docs/sealing.md 记录登记表");
+        "须填写一至二千字的文字，不超过四十段，且不含不可见字符。", "docs/spec/sealing.md 记录登记表");
     public static readonly Refusal TooManyQuestions = Define(
         "No more questions can be asked, because the limit per party or per tender has been reached.",
         "该主体的提问数已达上限。");
@@ -409,20 +409,20 @@ public static class TenderRefusal
     public static readonly Refusal QuorumMissing = Define(
         "The bid opening cannot proceed until enough key custodians have completed their step: signing the list of "
         + "bids, or submitting their decryption keys.",
-        "签署或解封的保管人不足。", "docs/sealing.md C.3");
+        "签署或解封的保管人不足。", "docs/spec/sealing.md C.3");
     public static readonly Refusal SessionMalformed = Define(
         "The bid opening or evaluation cannot proceed, because the session keys that the server must supply are "
         + "missing or not valid for this lot.",
         "开标会话缺失或公告不符。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
     public static readonly Refusal PartialRelease = Define(
-        "All parts of the bid must be decrypted together.", "须一次解密全部部分。", "docs/sealing.md C.3");
+        "All parts of the bid must be decrypted together.", "须一次解密全部部分。", "docs/spec/sealing.md C.3");
     public static readonly Refusal RemedyNotAllowed = Define(
         "The bid opening rules do not allow this way of recovering from a failed decryption.",
         "开标规则未规定该补救方案。",
         "电子招标投标办法 第三十一条");
     public static readonly Refusal AlreadyExtended = Define(
-        "The decryption window has already been extended once.", "解密时限已延长过一次。", "docs/sealing.md C.3");
+        "The decryption window has already been extended once.", "解密时限已延长过一次。", "docs/spec/sealing.md C.3");
     public static readonly Refusal ReasonMissing = Define(
         "Enter a reason of at most 2,000 characters.", "须写明理由，不超过2000字。");
     public static readonly Refusal AlreadyDecided = Define(
@@ -447,9 +447,9 @@ public static class TenderRefusal
         "The submitted decryption keys or bid copies cannot be accepted, because the server has not verified all of "
         + "them.",
         "开标席未逐项核验。",
-        "docs/sealing.md B.3");
+        "docs/spec/sealing.md B.3");
     public static readonly Refusal SecretWrong = Define(
-        "This key is not the one that was used to encrypt the bid file.", "补交的密钥与密封文件不符。", "docs/sealing.md B.3");
+        "This key is not the one that was used to encrypt the bid file.", "补交的密钥与密封文件不符。", "docs/spec/sealing.md B.3");
     public static readonly Refusal VerdictsIncomplete = Define(
         "The bid opening results must cover every section of every active bid, and no other bids.",
         "结论须逐一覆盖全部有效投标及其部分。",
@@ -462,7 +462,7 @@ public static class TenderRefusal
     public static readonly Refusal NoSuchHalf = Define(
         "You cannot resume this bid opening session, because your role is not one of its key holders.",
         "没有为该角色保管本场开标密钥。",
-        "docs/sealing.md C.3");
+        "docs/spec/sealing.md C.3");
 
     // ---- Coefficient draw (抽取系数)
     public static readonly Refusal DrawCommitmentEqual = Define(DrawRoundRefusal.DrawCommitmentEqual);
@@ -479,24 +479,25 @@ public static class TenderRefusal
         "该投标人的异议数已达上限。");
     public static readonly Refusal FrameUnknown = Define(
         "The objection refers to content that was never shown on screen during this bid opening.",
-        "所指的画面不是本次开标显示过的画面。", "docs/specification.md 开标异议");
+        "所指的画面不是本次开标显示过的画面。", "docs/concepts/procedure.md 开标异议");
     public static readonly Refusal ObjectionUnanswered = Define(
         "The bid opening record cannot be confirmed until every objection raised at the opening is answered.",
         "尚有异议未答复。", "招标投标法实施条例 第四十四条");
     public static readonly Refusal CoefficientNotDrawn = Define(
-        "The random coefficient used to score prices has not been drawn yet.", "系数尚未抽取。", "docs/specification.md 抽取系数");
+        "The random coefficient used to score prices has not been drawn yet.", "系数尚未抽取。",
+        "docs/concepts/procedure.md 抽取系数");
 
     // ---- Bid checking (清标)
     public static readonly Refusal ClearingOfOtherBids = Define(
         "The bid checking reports cannot be recorded. They must cover exactly the opened bids, and use the lot's "
         + "current price scoring coefficient and bill of quantities columns.",
-        "清标报告与开启的投标或所抽系数不符。", "docs/bills.md");
+        "清标报告与开启的投标或所抽系数不符。", "docs/spec/bills.md");
     public static readonly Refusal ClearingOfOtherFacts = Define(
         "When bids are checked again, the information about the bidders must be the same as in the first check.",
         "平台所知的投标人信息已在首次清标时固定。",
-        "docs/bills.md");
+        "docs/spec/bills.md");
     public static readonly Refusal ClearedAlready = Define(
-        "These bids have already been checked.", "投标已经清标。", "docs/bills.md");
+        "These bids have already been checked.", "投标已经清标。", "docs/spec/bills.md");
 
     // ---- Evaluation, publication, award and archiving (评标, 公示, 中标, 归档)
     public static readonly Refusal CommitteeMalformed = Define(
@@ -510,7 +511,7 @@ public static class TenderRefusal
         "A member has a conflict of interest in this tender.", "评标委员会成员应当回避。", "招标投标法 第三十七条");
     public static readonly Refusal CommitteeReadBids = Define(
         "A member saw the bidders' names during the qualification review and cannot take part in blind scoring.",
-        "成员在资格审查时看过署名的投标文件，不能参加暗标评审。", "docs/specification.md 暗标");
+        "成员在资格审查时看过署名的投标文件，不能参加暗标评审。", "docs/concepts/procedure.md 暗标");
     public static readonly Refusal CommitteeStillSealed = Define(
         "The list of experts drawn for this lot is still sealed. Unseal it, then form the committee from those attending.",
         "本标段已经抽取专家，名单尚未启封：启封之后，由抽中并参加的专家组成评标委员会。", "招标投标法实施条例 第四十六条");
@@ -541,7 +542,7 @@ public static class TenderRefusal
         "The public notice period is too short.", "公示期不足。", "招标投标法实施条例 第五十四条");
     public static readonly Refusal TiesNotAsked = Define(
         "No tied bids are waiting for the tenderee to rank them.",
-        "没有需要招标人确定先后的并列投标。", "docs/specification.md 并列");
+        "没有需要招标人确定先后的并列投标。", "docs/concepts/procedure.md 并列");
     public static readonly Refusal TiesNotOrdered = Define(
         "Bids are tied. The tenderee must rank them under the tender documents or by collective decision and give "
         + "reasons. Drawing lots is not allowed.",
@@ -677,7 +678,7 @@ public static class TenderRefusal
     public static readonly Refusal MethodNotApproved = Define(
         "This procurement method requires prior approval, and no approval reference was given.",
         "采用这种采购方式应当事先获得批准，没有写明批准文号。", "政府采购法 第二十七条；政府采购非招标采购方式管理办法 第四条");
-    public static readonly Refusal InviteesListedAlready = Define("The list of invitees is final and cannot be replaced.", "受邀名单已经锁定，不能重新确定。", "docs/invitations.md");
+    public static readonly Refusal InviteesListedAlready = Define("The list of invitees is final and cannot be replaced.", "受邀名单已经锁定，不能重新确定。", "docs/concepts/methods/invitations.md");
     public static readonly Refusal InviteeSourceOther = Define(
         "The law does not allow this lot's invitees to be chosen in this way.", "本标段的受邀名单不能这样产生。", "政府采购货物和服务招标投标管理办法 第十四条");
     public static readonly Refusal InviteesMalformed = Define(

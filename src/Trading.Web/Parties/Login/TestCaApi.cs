@@ -18,7 +18,7 @@ internal sealed class TestCaApi(CentreKeys keys, TimeProvider clock) : IApiServi
     private static readonly Refusal CertifyMalformed = new(
         nameof(CertifyMalformed),
         "The certificate request is not in the required format (certify/1).",
-        "声明不是 certify/1 记录。", "docs/sealing.md certify/1");
+        "声明不是 certify/1 记录。", "docs/spec/sealing.md certify/1");
 
     private static readonly Refusal CertifySignatureInvalid = new(
         nameof(CertifySignatureInvalid), "The statement is not signed by the key to be certified.",

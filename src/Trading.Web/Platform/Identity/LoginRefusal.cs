@@ -14,7 +14,7 @@ internal static class LoginRefusal
     public static readonly Refusal LoginMalformed = new(
         nameof(LoginMalformed),
         "The signed login statement is not in the required format (login/1).",
-        "签名文本不是 login/1 记录。", "docs/sealing.md login/1");
+        "签名文本不是 login/1 记录。", "docs/spec/sealing.md login/1");
 
     public static readonly Refusal ChallengeUnknown = new(
         nameof(ChallengeUnknown),

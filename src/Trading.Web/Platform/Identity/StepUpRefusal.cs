@@ -13,7 +13,7 @@ internal static class StepUpRefusal
 
     public static readonly Refusal StepUpMalformed = new(
         nameof(StepUpMalformed), "The confirmation must be in the step-up/1 format and have exactly one signature.",
-        "办理确认书不是由一人签名的 step-up/1 记录。", "docs/sealing.md step-up/1");
+        "办理确认书不是由一人签名的 step-up/1 记录。", "docs/spec/sealing.md step-up/1");
 
     public static readonly Refusal StepUpOriginDiffers = new(
         nameof(StepUpOriginDiffers), "The confirmation was signed for a different website address.", "办理确认书所指网站与本站不符。");

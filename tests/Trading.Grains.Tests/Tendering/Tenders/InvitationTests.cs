@@ -26,7 +26,7 @@ public sealed class InvitationTests
 
     private static readonly Dictionary<string, (string Pack, ProcurementMethod? After, ListInvitees List, Refusal Refusal, string? Article)> InvalidLists = new()
     {
-        ["an open tender"] = ("works/2026", null, Chosen(0, 1, 2), TenderRefusal.NotOfThisMethod, "docs/invitations.md"),
+        ["an open tender"] = ("works/2026", null, Chosen(0, 1, 2), TenderRefusal.NotOfThisMethod, "docs/concepts/methods/invitations.md"),
         ["two for works"] = (Works, null, Chosen(0, 1), TenderRefusal.TooFewInvitees, "招标投标法 第十七条"),
         ["a draw for works"] = (Works, null, Chosen(0, 1, 2, 3, 4, 5) with { Take = 3 }, TenderRefusal.InviteesNotDrawn, "发改法规规〔2022〕1117号"),
         ["chosen in procurement"] = (Procured, null, Chosen(0, 1, 2), TenderRefusal.InviteeSourceOther, DrawArticle),

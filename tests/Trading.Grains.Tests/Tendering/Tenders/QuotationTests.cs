@@ -128,7 +128,7 @@ public sealed class QuotationTests
     [InlineData("works", "object", "政府采购非招标采购方式管理办法 第三条")]
     [InlineData("marks", "other_method", "政府采购非招标采购方式管理办法 第四十八条")]
     [InlineData("other tie breaks", "other_method.tie_breaks", "政府采购非招标采购方式管理办法 第四十八条")]
-    [InlineData("no rule for equal prices", "tie_rule", "docs/specification.md 询价")]
+    [InlineData("no rule for equal prices", "tie_rule", "docs/concepts/procedure.md 询价")]
     [InlineData("two are enough", "few_opened", "政府采购非招标采购方式管理办法 第五十条")]
     public void Terms_not_allowed_for_quotations_are_refused_with_the_field_and_legal_citation(string defect, string field, string article)
     {

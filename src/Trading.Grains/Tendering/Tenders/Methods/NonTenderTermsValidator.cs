@@ -28,7 +28,7 @@ internal static class NonTenderTermsValidator
             : PriceWeight(pack, terms.OtherMethod) is { IsKept: false } weight ? ("other_method.price.points", weight.Article)
             // The procurement documents must state a rule for breaking ties. A public draw cannot be used, because it
             // would reveal the unsuccessful suppliers.
-            : terms.TieRule is null && !definition.HasSingleSource ? ("tie_rule", "docs/talks.md")
+            : terms.TieRule is null && !definition.HasSingleSource ? ("tie_rule", "docs/concepts/methods/negotiation.md")
             // In single-source procurement, the price ceiling must not exceed the budget. The use of a single source
             // was justified and approved for that budget, and the limit on additional purchases was based on it too.
             : definition.HasSingleSource && terms.Ceiling > lot.Estimate ? ("ceiling", definition.Cite(NegotiationCitations.Ending))
@@ -61,7 +61,7 @@ internal static class NonTenderTermsValidator
                 : method.TieBreaks is not [TieBreak.Lottery] ? ("other_method.tie_breaks", $"{definition.Measures} 第四十八条")
                 // The procurement documents must say how to choose between equal prices. The law does not say, and a
                 // public draw would reveal the unsuccessful suppliers.
-                : terms.TieRule is null ? ("tie_rule", "docs/specification.md 询价")
+                : terms.TieRule is null ? ("tie_rule", "docs/concepts/procedure.md 询价")
                 : terms.FewOpened != FewOpened.Retender ? ("few_opened", $"{definition.Measures} 第五十条")
                 : null
             : ("other_method", $"{definition.Measures} 第四十八条");

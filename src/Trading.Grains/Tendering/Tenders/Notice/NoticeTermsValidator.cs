@@ -66,7 +66,7 @@ internal static class NoticeTermsValidator
 
             if (terms.IsBlindByItem is { } isByItem && !(isByItem && BlindBidOrdering.IsPossible(tender, terms)))
             {
-                return (TenderRefusal.TermsMalformed with { Article = "docs/sealing.md D.8" }).With("lot", terms.Lot).With("field", "is_blind_by_item");
+                return (TenderRefusal.TermsMalformed with { Article = "docs/spec/sealing.md D.8" }).With("lot", terms.Lot).With("field", "is_blind_by_item");
             }
 
             var ofProcurement = !pack.IsProcurement || plan.IsUnpriced ? null : plan.HasPublicOpening ? ProcurementTermsValidator.ErrorOf(terms) : NonTenderTermsValidator.ErrorOf(tender, terms);

@@ -80,7 +80,7 @@ internal static class ShortlistRules
     /// </summary>
     public static (string Field, string Article)? ErrorOf(RulePack pack, ProcurementMethodDefinition plan, LotTerms terms)
     {
-        const string Page = "docs/invitations.md";
+        const string Page = "docs/concepts/methods/invitations.md";
         return plan.IsUnpriced != terms.OtherMethod is PassOrFail ? ("other_method", plan.IsUnpriced ? pack.Limit(RuleIds.Shortlisted).Source : Page)
             : plan.Shortlists != ShortlistKind.Ranked && terms.EliminatedPercent is not null ? ("eliminated_percent", Page)
             : plan.Shortlists is null ? null

@@ -27,7 +27,7 @@ internal static class BidderTasks
             && lot.Opening!.SharesClosed is null && CustodySecretRemedyRules.HaveSharesFailed(tender, lot, bid))
         {
             yield return new(
-                lot.Id, "hand_in_secret", null, OpeningVerdictRules.WaitEnds(tender.Notice!, lot), "docs/sealing.md C.3");
+                lot.Id, "hand_in_secret", null, OpeningVerdictRules.WaitEnds(tender.Notice!, lot), "docs/spec/sealing.md C.3");
         }
 
         if (lot.LiveBidOf(actor.Party) is not null)

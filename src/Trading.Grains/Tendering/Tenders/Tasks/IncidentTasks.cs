@@ -9,7 +9,7 @@ internal static class IncidentTasks
     public static IEnumerable<OpenTask> Of(Tender tender, Lot lot, Actor actor, DateTimeOffset now) => actor.Role switch
     {
         Role.Organisation or Role.Supervisor when AbsentCustodianRules.Of(tender, lot) is { } wait && now >= wait.Until =>
-            [new OpenTask(lot.Id, "decide_custody", null, null, "docs/sealing.md C.3").OptionalIf(lot.Gap.Proposals.Keys.SequenceEqual([actor.Role]))],
+            [new OpenTask(lot.Id, "decide_custody", null, null, "docs/spec/sealing.md C.3").OptionalIf(lot.Gap.Proposals.Keys.SequenceEqual([actor.Role]))],
         _ => [],
     };
 

@@ -61,10 +61,11 @@ internal static class OpeningTasks
 
         if (lot is { Stage: LotStage.Evaluating, AwaitsSecondOpening: true } && EnquiryRules.CheckNotPaused(tender, lot: null) is null)
         {
-            yield return new OpenTask(lot.Id, "call_opening", null, null, "docs/specification.md 双信封").OptionalIf(lot.Called is not null);
+            yield return new OpenTask(lot.Id, "call_opening", null, null, "docs/concepts/procedure.md 双信封").OptionalIf(lot.Called is not null);
             if (lot.Called is { } called && !SuspensionRules.NeedsNewOpeningTime(tender, lot))
             {
-                yield return new OpenTask(lot.Id, "begin_opening", null, called.Opening, "docs/specification.md 双信封")
+                yield return new OpenTask(
+                    lot.Id, "begin_opening", null, called.Opening, "docs/concepts/procedure.md 双信封")
                     .OptionalIf(IsLeftToAgency(tender, actor));
             }
         }
@@ -121,7 +122,7 @@ internal static class OpeningTasks
         var command = draw.Rounds.NextOf(DrawParties.NumberOf(actor.Role), now);
         return command is null ? [] :
         [
-            new OpenTask(lot.Id, command, null, null, $"docs/sealing.md D.2 {draw.IdOf(tender.Id, lot.Id)}")
+            new OpenTask(lot.Id, command, null, null, $"docs/spec/sealing.md D.2 {draw.IdOf(tender.Id, lot.Id)}")
                 .OptionalIf(draw.Rounds.IsEarlyRecovery(command, now)),
         ];
     }

@@ -62,7 +62,7 @@ public static class TenderTasks
         if (actor.Role == Role.Custodian && tender.Notice is { } notice && now < notice.Schedule.Deadline
             && notice.CustodianOf(actor) is { } custodian && Custody.Of(tender.Custody, custodian.Number).Accepted is null)
         {
-            yield return new(null, "accept_custody", null, notice.Schedule.Deadline, "docs/sealing.md C.3");
+            yield return new(null, "accept_custody", null, notice.Schedule.Deadline, "docs/spec/sealing.md C.3");
         }
 
         if (AnswerEnquiriesTask(tender, actor, now) is { } answers)
