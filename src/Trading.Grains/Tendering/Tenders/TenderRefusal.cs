@@ -681,7 +681,7 @@ public static class TenderRefusal
         "This procurement method requires prior approval, and no approval reference was given.",
         "采用这种采购方式应当事先获得批准，没有写明批准文号。", "政府采购法 第二十七条；政府采购非招标采购方式管理办法 第四条");
     public static readonly Refusal InviteesListedAlready = Define(
-        "The list of invitees is final and cannot be replaced.", "受邀名单已经锁定，不能重新确定。", "docs/invitations.md");
+        "The list of invitees is final and cannot be replaced.", "受邀名单已经锁定，不能重新确定。", "docs/concepts/methods/invitations.md");
     public static readonly Refusal InviteeSourceOther = Define(
         "The law does not allow this lot's invitees to be chosen in this way.", "本标段的受邀名单不能这样产生。", "政府采购货物和服务招标投标管理办法 第十四条");
     public static readonly Refusal InviteesMalformed = Define(

@@ -49,7 +49,7 @@ internal static class NonTenderTermsValidator
         // would reveal the unsuccessful suppliers.
         if (terms.TieRule is null && !definition.HasSingleSource)
         {
-            return ("tie_rule", "docs/talks.md");
+            return ("tie_rule", "docs/concepts/methods/negotiation.md");
         }
 
         // In single-source procurement, the price ceiling must not exceed the budget. The use of a single source
@@ -132,7 +132,7 @@ internal static class NonTenderTermsValidator
         // public draw would reveal the unsuccessful suppliers.
         if (terms.TieRule is null)
         {
-            return ("tie_rule", "docs/specification.md 询价");
+            return ("tie_rule", "docs/concepts/procedure.md 询价");
         }
 
         if (terms.FewOpened != FewOpened.Retender)

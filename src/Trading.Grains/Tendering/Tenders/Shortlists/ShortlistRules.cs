@@ -85,7 +85,7 @@ internal static class ShortlistRules
     /// </summary>
     public static (string Field, string Article)? ErrorOf(RulePack pack, ProcurementMethodDefinition plan, LotTerms terms)
     {
-        const string Page = "docs/invitations.md";
+        const string Page = "docs/concepts/methods/invitations.md";
         var isPassOrFail = terms.OtherMethod is PassOrFail;
         if (plan.IsUnpriced != isPassOrFail)
         {
