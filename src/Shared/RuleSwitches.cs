@@ -204,6 +204,12 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>An amendment that changes no term keeps the fair competition review.</summary>
     public bool KeepsFairReviewOfSameTerms => revision >= 12;
 
+    /// <summary>An answer upholds only objections that it answers, whatever else its list of numbers contains.</summary>
+    public bool ChecksEveryUpheldNumber => revision >= 13;
+
+    /// <summary>Only a direct selection names its agency in advance.</summary>
+    public bool RefusesChoiceOutsideDirectSelection => revision >= 13;
+
     /// <summary>Whether a rule pack applies that names this first revision in its data.</summary>
     public bool Includes(int firstRevision) => revision.GetValueOrDefault() >= firstRevision;
 }

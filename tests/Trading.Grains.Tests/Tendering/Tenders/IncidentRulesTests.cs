@@ -108,6 +108,7 @@ public sealed class IncidentRulesTests
         var objected = scenario.When(TenderStageFixture.BidderActor(2), TenderStageFixture.Enquire(TestParticipants.Bidders[2], TestTenderTerms.Lot));
         var answer = TenderStageFixture.Answer(2, null, (Enquiry.Objection, 2));
         objected.AssertRefused(TenderRefusal.NothingToAnswer, _tenderee, answer with { Upheld = [1] });
+        objected.AssertRefused(TenderRefusal.NothingToAnswer, _tenderee, answer with { Upheld = [0, 1] });
         return objected.After(TimeSpan.FromHours(1)).When(_tenderee, answer with { Upheld = [2] });
     }
 

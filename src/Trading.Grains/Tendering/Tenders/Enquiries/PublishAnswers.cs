@@ -67,9 +67,9 @@ public sealed record PublishAnswers(SignedText Statement, string Certificate, Im
             return TenderRefusal.AmendmentUnknown.With("last", notice.Schedule.Number);
         }
 
-        var unmatched = (Upheld ?? []).FirstOrDefault(
-            one => !items.Any(item => item.Enquiry == Enquiry.Objection && item.Number == one));
-        if (unmatched > 0)
+        var answered = items.Where(item => item.Enquiry == Enquiry.Objection).Select(item => item.Number);
+        if ((Upheld ?? []).Except(answered).ToList() is [var unmatched, ..]
+            && (unmatched > 0 || tender.Rules.ChecksEveryUpheldNumber))
         {
             return TenderRefusal.NothingToAnswer.With("item", $"objection {unmatched}");
         }
