@@ -224,6 +224,13 @@ public sealed class SelectionRules : IDecider<Selection, SelectionCommand, Selec
             return SelectionRefusal.SelectionTermsMalformed.With("field", "chosen");
         }
 
+        // Closing would then expect that agency as the only entrant, and be refused for ever.
+        var choosesOutsideDirectSelection = terms.Chosen is not null && terms.Mode != SelectionMode.Direct;
+        if (choosesOutsideDirectSelection && state.Law.Switches.RefusesChoiceOutsideDirectSelection)
+        {
+            return SelectionRefusal.SelectionTermsMalformed.With("field", "chosen");
+        }
+
         // Validate the excluded agencies' credit codes: a mistyped one would silently admit the agency.
         if (state.Law.Switches.ValidatesNamedCreditCodes && !terms.Recused.All(one => CreditCode.IsValid(one.Value)))
         {

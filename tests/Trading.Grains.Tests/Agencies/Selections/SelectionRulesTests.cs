@@ -288,6 +288,16 @@ public sealed class SelectionRulesTests
     }
 
     [Fact]
+    public void From_rules_revision_13_a_draw_cannot_name_a_chosen_agency_by_also_recusing_it()
+    {
+        var agency = TestParticipants.Bidders[0].Party;
+        var chosen = By(2, new PublishSelection(DrawTerms with { Chosen = agency, Recused = [agency] }));
+
+        Assert.Equal("chosen", Unpublished.AssertRefused(chosen, SelectionRefusal.SelectionTermsMalformed).Facts["field"]);
+        Assert.NotNull(Unpublished.When(chosen with { Law = LawInForce.OfRelease with { Rules = 12 } }).State.Terms);
+    }
+
+    [Fact]
     public void Publication_and_approval_require_the_right_role_and_matching_terms()
     {
         var published = Unpublished.When(By(2, new PublishSelection(LowestQuoteTerms)));
