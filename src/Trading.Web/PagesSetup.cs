@@ -56,7 +56,7 @@ public static class PagesSetup
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<ILawProvider, BuiltInLawProvider>();
         services.AddHttpContextAccessor();
-        services.AddSingleton(ClientAssets.Shipped);
+        ClientAssets.Register(services);
         services.AddSingleton(provider =>
             MethodLibraryLoader.Load(provider.GetRequiredService<IOptions<PagesOptions>>().Value.Methods));
         services.AddScoped<PageLocalizer>();

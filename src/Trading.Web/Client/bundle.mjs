@@ -1,6 +1,6 @@
-// Bundles the pages' script and style into wwwroot/dist: names carry a digest of their content, so browsers may keep
-// them for ever; the manifest gives each its Subresource Integrity value. It is written last: it is what the build
-// compares its inputs with.
+// bundle.mjs [--dev | --watch]: bundles the pages' scripts and styles into wwwroot/dist. Names carry a digest of their
+// content, so browsers may keep them for ever, and the manifest gives each its Subresource Integrity value.
+// --dev writes to wwwroot/dev instead, with the quickest compression. --watch does so after every edit.
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
@@ -10,13 +10,17 @@ import { build } from 'esbuild';
 import { assembly } from '../Assembly/plugin.mjs';
 import { offlinePage } from '../Tendering/Sealing/offline/bundle.mjs';
 import { viewerFiles, viewerFrame } from '../Tendering/Viewer/bundle.mjs';
-import { forFloor, unchecked } from './browsers/floor.mjs';
+import { forFloor } from './browsers/floor.mjs';
+import { rememberLast } from './remember-last.mjs';
 import { usedStyles } from './used-styles.mjs';
+import { watchSources } from './watch.mjs';
 
-const out = 'wwwroot/dist';
+const isWatching = process.argv.includes('--watch');
+const isDev = isWatching || process.argv.includes('--dev');
+const out = isDev ? 'wwwroot/dev' : 'wwwroot/dist';
 const types = { '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml', '.html': 'text/html', '.zip': 'application/zip' };
 
-const result = await build({
+const pages = {
   entryPoints: [
     'Client/site.css',
     'Client/site.ts',
@@ -103,60 +107,70 @@ const result = await build({
   legalComments: 'eof',
   logLevel: 'warning',
   plugins: [usedStyles, assembly],
-});
+};
 
-const browserCheck = await build({
+const browserCheck = {
   entryPoints: ['Client/browsers/browser-check.ts'], bundle: true, minify: true, write: false, outdir: out, format: 'iife', target: 'es5',
-});
+};
 
-const frame = await viewerFrame();
-const scripts = Object.keys({ ...result.metafile.inputs, ...frame.inputs }).filter((path) => /\.(ts|m?js)$/.test(path) && !unchecked.test(path));
-// The check takes half of the time and does not affect the output, so a rebuild that only compares bytes can skip it.
-const tooNew = process.argv.includes('--skip-browser-check') ? []
-  : (await import('./browsers/check.mjs')).newerThanFloor([...scripts, 'Tendering/Sealing/offline/offline.ts']);
-if (tooNew.length > 0) {
-  console.error(`${tooNew.join('\n')}\nUse an older API, or add a polyfill or a fallback: see Client/browsers/floor.mjs.`);
-  process.exit(1);
+// The viewer's libraries change only with the installed packages and the polyfills.
+const viewerLibraries = rememberLast(viewerFiles);
+
+await (isWatching ? watchSources(bundle) : bundle());
+
+async function bundle() {
+  const polyfills = await Promise.all(forFloor.inject.map((path) => readFile(path, 'utf8')));
+  const [result, check, frame, libraries, offline, ...pictures] = await Promise.all([
+    build(pages), build(browserCheck), viewerFrame(), viewerLibraries(...polyfills), offlinePage(),
+    ...['Client/icons.svg', 'Client/mark.svg'].map(async (path) => ({ path, contents: await readFile(path) })),
+  ]);
+  await mkdir(out, { recursive: true });
+  // For browsers/check-bundle.mjs.
+  await writeWhole('sources.json', JSON.stringify(Object.keys({ ...result.metafile.inputs, ...frame.inputs })));
+  await writeFiles([...result.outputFiles, ...check.outputFiles, ...pictures, frame, ...libraries, offline]);
 }
 
-await rm(join(out, 'manifest.json'), { force: true });
-await mkdir(out, { recursive: true });
-const before = new Set(await readdir(out));
-const writing = [];
+async function writeFiles(files) {
+  const stale = new Set((await readdir(out)).filter((name) => !/\.(json|part)$/.test(name)));
+  const writing = [];
+  const manifest = {};
+  for (const { path, contents } of files) {
+    const extension = extname(path);
+    const name = basename(path, extension);
+    const digest = createHash('sha384').update(contents).digest();
+    const file = `${name}-${digest.toString('hex').slice(0, 12)}${extension}`;
+    // A name that was there before has the same content.
+    if (!stale.delete(file)) {
+      writing.push(writeWhole(file, contents));
+    }
 
-const manifest = {};
-const pictures = await Promise.all(
-  ['Client/icons.svg', 'Client/mark.svg'].map(async (path) => ({ path, contents: await readFile(path) })),
-);
+    if (!stale.delete(`${file}.br`)) {
+      writing.push(compress(contents).then((compressed) => writeWhole(`${file}.br`, compressed)));
+    }
 
-for (const file of [...result.outputFiles, ...browserCheck.outputFiles, ...pictures, frame, ...await viewerFiles(), await offlinePage()]) {
-  const extension = extname(file.path);
-  const name = basename(file.path, extension);
-  const digest = createHash('sha384').update(file.contents).digest();
-  const fingerprinted = `${name}-${digest.toString('hex').slice(0, 12)}${extension}`;
-  before.delete(fingerprinted);
-  writing.push(writeFile(join(out, fingerprinted), file.contents));
-  // Compressing takes most of the time, and a name that was there before has the same content.
-  if (!before.delete(`${fingerprinted}.br`)) {
-    writing.push(writeCompressed(join(out, `${fingerprinted}.br`), file.contents));
+    manifest[`${name}${extension}`] = { file, type: types[extension], integrity: `sha384-${digest.toString('base64')}` };
   }
 
-  manifest[`${name}${extension}`] = {
-    file: fingerprinted,
-    type: types[extension],
-    integrity: `sha384-${digest.toString('base64')}`,
-  };
+  // The manifest follows its files, because a development server may read it at any time, and the build takes it as
+  // proof of a finished bundle.
+  await Promise.all(writing);
+  await writeWhole('manifest.json', `${JSON.stringify(manifest, null, 2)}\n`);
+  await Promise.all([...stale].map((name) => rm(join(out, name), { force: true })));
 }
 
-await Promise.all([...before].map((name) => rm(join(out, name), { force: true })));
-await Promise.all(writing);
-await writeFile(join(out, 'manifest.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-
-/** Whole or not at all, since a later build takes it as it is. */
-async function writeCompressed(path, contents) {
+function compress(contents) {
   // The highest quality would take many seconds on the viewer's libraries.
-  const quality = contents.length > 800_000 ? 9 : 11;
-  const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: contents.length };
-  await writeFile(`${path}.part`, await promisify(brotliCompress)(contents, { params }));
-  await rename(`${path}.part`, path);
+  const shipped = contents.length > 800_000 ? 9 : 11;
+  const params = {
+    [constants.BROTLI_PARAM_QUALITY]: isDev ? 0 : shipped,
+    [constants.BROTLI_PARAM_SIZE_HINT]: contents.length,
+  };
+  return promisify(brotliCompress)(contents, { params });
+}
+
+/** Whole or not at all, since a later build takes the file as it is. */
+async function writeWhole(name, contents) {
+  const part = join(out, `${name}.${process.pid}.part`);
+  await writeFile(part, contents);
+  await rename(part, join(out, name));
 }

@@ -2,10 +2,18 @@
 // names stand anywhere in the sources: class names are written out there, never put together. Our own style stays whole.
 import { readFile } from 'node:fs/promises';
 import { PurgeCSS } from 'purgecss';
+import { rememberLast } from './remember-last.mjs';
+import { ownSheets, usedStyleNames, wordsOf } from './style-names.mjs';
 
-const sources = ['**/*.cshtml', '**/*Tag.cs', '**/*.{ts,html}'];
-
-const others = ['node_modules/**', 'Assembly/**', 'Lint/**', 'wwwroot/**'];
+const purge = rememberLast(async (names, ...sheets) => {
+  const purged = await new PurgeCSS().purge({
+    content: [{ raw: names, extension: 'txt' }],
+    css: sheets.map((raw) => ({ raw })),
+    variables: true,
+    defaultExtractor: wordsOf,
+  });
+  return purged.at(-1).css;
+});
 
 /** A plugin of esbuild. */
 export const usedStyles = {
@@ -14,14 +22,8 @@ export const usedStyles = {
     build.onLoad({ filter: /@tabler\/core\/.+\.css$/ }, async ({ path }) => {
       // Unused custom properties double the time of a style recalculation. Our own sheets come first, so that the properties
       // they read count as used.
-      const sheets = await new PurgeCSS().purge({
-        content: sources,
-        skippedContentGlobs: others,
-        css: ['**/*.css', { raw: await readFile(path, 'utf8') }],
-        variables: true,
-        defaultExtractor: (source) => source.match(/[\w-]+/g) ?? [],
-      });
-      return { contents: sheets.at(-1).css, loader: 'css' };
+      const sheets = await Promise.all([...ownSheets(), path].map((sheet) => readFile(sheet, 'utf8')));
+      return { contents: await purge(usedStyleNames(), ...sheets), loader: 'css' };
     });
   },
 };

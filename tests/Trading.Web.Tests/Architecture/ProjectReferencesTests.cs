@@ -12,6 +12,7 @@ public sealed class ProjectReferencesTests
         { "Trading.Proofs", [] },
         { "Trading.Evaluation", [] },
         { "Trading.Parsing", [] },
+        { "Trading.Assets", [] },
         { "Trading.Scans", ["Trading.Parsing"] },
         { "Trading.Documents", ["Trading.Proofs"] },
         { "Trading.Grains", ["Trading.Documents", "Trading.Evaluation", "Trading.Parsing", "Trading.Proofs"] },
@@ -21,7 +22,10 @@ public sealed class ProjectReferencesTests
         { "Trading.Connectors", ["Trading.Proofs"] },
         { "Trading.Demo", ["Trading.Client"] },
         { "Trading.Application", ["Trading.Client"] },
-        { "Trading.Web", ["Trading.Application", "Trading.Client", "Trading.Demo", "Trading.Scans", "Trading.Silo"] },
+        {
+            "Trading.Web",
+            ["Trading.Application", "Trading.Assets", "Trading.Client", "Trading.Demo", "Trading.Scans", "Trading.Silo"]
+        },
     };
 
     [Theory]

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 using Microsoft.Net.Http.Headers;
+using Trading.Assets;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Web.Platform.Components;
@@ -20,7 +21,7 @@ public sealed record ClientAsset(string File, string Type, string Integrity)
     public string Worker => $"{Path}#{Integrity}";
 }
 
-/// <summary>The browser scripts, styles and pages that the build bundles and embeds in this assembly.</summary>
+/// <summary>The browser scripts, styles and pages that the build bundles.</summary>
 public sealed class ClientAssets
 {
     private const string OfflineName = "trading-seal-";
@@ -34,13 +35,13 @@ public sealed class ClientAssets
         modules = new Lazy<BundledModuleInfo[]>(() => [.. ModulesOf(manifest)]);
         byName = manifest.ToFrozenDictionary(StringComparer.Ordinal);
         byFile = manifest.Values.ToFrozenDictionary(
-            a => a.File, a => new Lazy<EmbeddedAsset>(() => new(a.Type, Read(a.File), Read($"{a.File}.br"))), StringComparer.Ordinal);
+            a => a.File,
+            a => new Lazy<EmbeddedAsset>(() => new(a.Type, ClientBundle.Read(a.File), ClientBundle.Read($"{a.File}.br"))),
+            StringComparer.Ordinal);
     }
 
     /// <summary>The embedded bundle, shared by all hosts in the process. Each file is loaded on first use.</summary>
-    public static ClientAssets Shipped { get; } = new(
-        JsonSerializer.Deserialize<Dictionary<string, ClientAsset>>(Read("manifest.json"), JsonSerializerOptions.Web)
-        ?? throw new InvalidOperationException("The client bundle's manifest is empty."));
+    public static ClientAssets Shipped { get; } = Load();
 
     public ClientAsset this[string name] => byName[name];
 
@@ -54,21 +55,32 @@ public sealed class ClientAssets
 
     public EmbeddedAsset? Find(string file) => byFile.GetValueOrDefault(file)?.Value;
 
+    /// <summary>Registers the embedded bundle. A development server reads its folder for each request instead.</summary>
+    internal static void Register(IServiceCollection services)
+    {
+        if (ClientBundle.IsEmbedded)
+        {
+            services.AddSingleton(Shipped);
+        }
+        else
+        {
+            services.AddScoped(_ => Load());
+        }
+    }
+
+    private static ClientAssets Load()
+    {
+        var manifest = ClientBundle.Read("manifest.json");
+        return new(JsonSerializer.Deserialize<Dictionary<string, ClientAsset>>(manifest, JsonSerializerOptions.Web)
+            ?? throw new InvalidOperationException("The client bundle's manifest is empty."));
+    }
+
     private IEnumerable<BundledModuleInfo> ModulesOf(Dictionary<string, ClientAsset> manifest) =>
         from entry in manifest
         where entry.Value.Type is "text/javascript" or "text/html"
         orderby entry.Key
         let bytes = byFile[entry.Value.File].Value.Plain
         select new BundledModuleInfo(entry.Key, entry.Value, bytes.Length, Digest.Of(bytes));
-
-    private static byte[] Read(string file)
-    {
-        using var stream = typeof(ClientAssets).Assembly.GetManifestResourceStream($"dist/{file}")
-            ?? throw new InvalidOperationException($"{file} is missing from the client bundle. Rebuild Trading.Web.");
-        var bytes = new byte[stream.Length];
-        stream.ReadExactly(bytes);
-        return bytes;
-    }
 }
 
 /// <summary>The name, size and SM3 digest of a bundled script or page, as listed on the /check page.</summary>

@@ -38,7 +38,7 @@ public sealed class ReproducibleBundleTests
             }
 
             Directory.CreateSymbolicLink(Path.Combine(folder.FullName, "node_modules"), Path.Combine(web, "node_modules"));
-            using var node = Process.Start(new ProcessStartInfo("node", ["Client/bundle.mjs", "--skip-browser-check"]) { WorkingDirectory = folder.FullName })!;
+            using var node = Process.Start(new ProcessStartInfo("node", ["Client/bundle.mjs"]) { WorkingDirectory = folder.FullName })!;
             await node.WaitForExitAsync();
             Assert.Equal(0, node.ExitCode);
 
