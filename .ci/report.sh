@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Reports on a folder of test results: the TRX files of "dotnet test", and steps.txt with one line per step.
 
 summarize() { # summarize FOLDER: fails if a test or a step did not pass

@@ -1,4 +1,6 @@
+# shellcheck shell=bash
 # The steps of .ci/run. Each runs in a subshell, in the repository's root, with a temporary folder in $work.
+declare work results step # .ci/run sets these.
 
 # The extended tests of the tendering group, by prefix. The platform group has all others, so no test is left out.
 tendering_tests=(Trading.Web.Tests.{Tendering,Pilot,Experts,Deposits,Contracts,Complaints,Frameworks,Auctions,Agencies}.)
@@ -13,7 +15,7 @@ step_lint_build() { dotnet build -p:Lint=true; }
 
 step_build() { dotnet build; }
 
-step_shell_lint() { shellcheck --external-sources --check-sourced --severity=warning .ci/run tests/with-sdk-only tests/released-demos/run deploy/local-cluster; }
+step_shell_lint() { shell_scripts | xargs -d '\n' shellcheck --external-sources --severity=warning; }
 
 # The libraries keep the public API of every release.
 step_api_compatibility() { dotnet msbuild tests/api-compat; }
@@ -115,6 +117,13 @@ step_released_demos() { tests/released-demos/run "$work/released-demos"; }
 step_old_browsers() {
     apt-get update -qq && apt-get install -y -qq --no-install-recommends python3-pyqt6.qtwebengine firefox-esr python3-websockets iproute2 &&
         tests/old-browsers artifacts/bin/Trading.Web/debug/Trading.Web
+}
+
+shell_scripts() { # prints the files that end in .sh or name a shell in their first line, including uncommitted ones
+    {
+        git ls-files --cached --others --exclude-standard '*.sh'
+        git grep --untracked -InE '^#!.*[/ ](ba|da|k)?sh( |$)' | sed -n 's/:1:#!.*//p'
+    } | sort -u
 }
 
 # A step that runs alone creates the inputs that earlier steps would have left.
