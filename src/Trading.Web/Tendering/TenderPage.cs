@@ -93,6 +93,17 @@ internal abstract class TenderPage(IGrainFactory grains, IPartyNames names, Time
 
     protected ITenderGrain Grain => grains.GetGrain<ITenderGrain>(Tender.Id.Value);
 
+    /// <summary>Returns the role in which the visitor acts for this tender's tenderee; null if there is none.</summary>
+    protected Role? PurchasingRoleOf(CurrentUser visitor)
+    {
+        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
+        {
+            return Role.Tenderee;
+        }
+
+        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
+    }
+
     public string Address => $"/tenders/{Tender.Id}";
 
     public string LotAddress => $"{Address}/lots/{Lot.Id}";

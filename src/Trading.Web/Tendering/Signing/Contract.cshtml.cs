@@ -70,16 +70,6 @@ internal sealed class ContractModel(
         return Page();
     }
 
-    private Role? PurchasingRoleOf(CurrentUser visitor)
-    {
-        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
-        {
-            return Role.Tenderee;
-        }
-
-        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
-    }
-
     /// <summary>The role in which the visitor can publish the signed contract now, or null.</summary>
     public Role? Publisher =>
         Contract is { Day: not null, Published: null }

@@ -68,16 +68,6 @@ internal sealed class SingleSourceModel(
         return Page();
     }
 
-    private Role? PurchasingRoleOf(CurrentUser visitor)
-    {
-        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
-        {
-            return Role.Tenderee;
-        }
-
-        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
-    }
-
     private Role? ObjectingRoleOf(CurrentUser visitor)
     {
         if (visitor.Is(Role.Supervisor) && visitor.As(Role.Supervisor).Serves(Tender.Centre))

@@ -101,16 +101,6 @@ internal sealed class LotIncidentModel(
         return Page();
     }
 
-    private Role? PurchasingRoleOf(CurrentUser visitor)
-    {
-        if (visitor.Is(Role.Tenderee) && visitor.Id == Tender.Tenderee)
-        {
-            return Role.Tenderee;
-        }
-
-        return visitor.Is(Role.Agency) && visitor.Id == Tender.Agency ? Role.Agency : null;
-    }
-
     public IEnumerable<CommandForm> Forms(PageLocalizer t) =>
         from role in Roles.Intersect(Offered.Values)
         from form in AllForms(t, role)
