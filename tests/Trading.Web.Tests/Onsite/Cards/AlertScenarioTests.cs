@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using AngleSharp.Html.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Application.Notifications;
-using Trading.Application.Parties;
 using Trading.Application.Pipeline;
 using Trading.Application.Platform.Inboxes;
 using Trading.Client;
