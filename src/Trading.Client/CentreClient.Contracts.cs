@@ -47,7 +47,8 @@ public sealed partial class CentreClient
         var view = await Contract(contract, cancellation);
         var text = view.Tasks.FirstOrDefault(task => task.Number == number && task.Text is not null)?.Text;
         return text is not null && ContractPaperRecord.Parse(text) is var record && record.Contract == contract.Value && record.Number == number
-            && view.Papers.First(one => one.Number == number).Paper.ToDigest() == record.PaperSm3
+            && view.Papers.First(one => one.Number == number).Paper is not UnknownPaper and var paper
+            && paper.ToDigest() == record.PaperSm3
                 ? await Execute(contract, new SignPaper(number, Identity.Sign(text), Identity.Certificate.ToPem()), cancellation: cancellation)
                 : throw new CentreNotTrustedException($"There is no paper {number} of contract {contract} to sign.");
     }

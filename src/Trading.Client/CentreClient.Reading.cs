@@ -67,7 +67,7 @@ public sealed partial class CentreClient
             await using var reports = await Download($"api/tenders/{tender}/lots/{lot}/clearing", cancellation);
             using var bytes = new MemoryStream();
             await reports.CopyToAsync(bytes, cancellation);
-            return ClearedLot.ParseResponse(bytes.ToArray());
+            return ResponseJson.ReadBidChecks(bytes.ToArray());
         }
         catch (CentreRefusedException e) when (e.Problem.Status is 403 or 404)
         {

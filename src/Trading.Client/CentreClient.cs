@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Primitives;
@@ -25,12 +24,6 @@ public sealed partial class CentreClient : IDisposable
     public const int AttemptLimit = 5;
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>
-    /// JSON options for reading responses. They ignore unknown members, which later server releases may add
-    /// (docs/integration/api.md).
-    /// </summary>
-    private static readonly JsonSerializerOptions ResponseJsonOptions = new(GrainJson.Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip };
 
     private readonly HttpClient _http;
     private readonly Entropy _entropy;
@@ -177,7 +170,7 @@ public sealed partial class CentreClient : IDisposable
         try
         {
             await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
-            return await JsonSerializer.DeserializeAsync<T>(stream, ResponseJsonOptions, cancellation);
+            return await JsonSerializer.DeserializeAsync<T>(stream, ResponseJson.Options, cancellation);
         }
         catch (IOException e)
         {

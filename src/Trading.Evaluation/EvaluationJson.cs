@@ -44,7 +44,9 @@ internal static class EvaluationJson
     /// </summary>
     private static readonly JsonSerializerOptions Canonical = new(Options) { RespectRequiredConstructorParameters = false };
 
-    private static readonly JsonSerializerOptions Tolerant = new(Canonical) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip };
+    /// <summary>Options for reading canonical JSON that may have members of a later release.</summary>
+    public static readonly JsonSerializerOptions Tolerant =
+        new(Canonical) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip };
 
     /// <summary>
     /// Options for reading hand-written files. They reject a JSON member that names a computed property, which the
@@ -109,11 +111,11 @@ internal static class EvaluationJson
 
     /// <summary>Deserialises JSON produced by <see cref="WriteCanonical"/>, without a length limit.</summary>
     /// <exception cref="FormatException">The JSON is malformed.</exception>
-    public static T ReadCanonical<T>(ReadOnlySpan<byte> json, bool ignoreUnknown = false)
+    public static T ReadCanonical<T>(ReadOnlySpan<byte> json, JsonSerializerOptions? options = null)
     {
         try
         {
-            return JsonSerializer.Deserialize<T>(json, ignoreUnknown ? Tolerant : Canonical) ?? throw new FormatException("The text is null.");
+            return JsonSerializer.Deserialize<T>(json, options ?? Canonical) ?? throw new FormatException("The text is null.");
         }
         catch (JsonException exception)
         {

@@ -54,7 +54,8 @@ public sealed record ClearedLot(LotReport Report, ImmutableArray<ClearingReport>
 
     /// <summary>Reads a server's response, ignoring members that a later release has added.</summary>
     /// <exception cref="FormatException">The JSON is malformed.</exception>
-    public static ClearedLot ParseResponse(ReadOnlySpan<byte> json) => EvaluationJson.ReadCanonical<ClearedLot>(json, ignoreUnknown: true);
+    public static ClearedLot ParseResponse(ReadOnlySpan<byte> json) =>
+        EvaluationJson.ReadCanonical<ClearedLot>(json, EvaluationJson.Tolerant);
 
     /// <summary>The checks that could not run, each with the bidders that it concerns.</summary>
     public ILookup<SkippedCheck, string> SkippedChecks() => Report.Bidders

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
+using Trading.Client;
 using Trading.Evaluation.Clearing;
 using Trading.Web.Tendering.Clearings;
 using Trading.Web.Tests.Platform.OpenApi;
@@ -38,5 +39,10 @@ internal static class BidCheckCompatibilityAssertions
         var later = JsonNode.Parse(current.ToCanonicalJson())!;
         later["bids"]![0]!["added_later"] = 1;
         Assert.Equal(current.ToCanonicalJson(), ClearedLot.ParseResponse(JsonSerializer.SerializeToUtf8Bytes(later)).ToCanonicalJson());
+
+        var finding = later["bids"]!.AsArray().SelectMany(bid => bid!["findings"]!.AsArray()).First()!;
+        finding["severity"] = "added_later";
+        var read = ResponseJson.ReadBidChecks(JsonSerializer.SerializeToUtf8Bytes(later));
+        Assert.Single(read.Findings(), one => !Enum.IsDefined(one.Finding.Severity));
     }
 }

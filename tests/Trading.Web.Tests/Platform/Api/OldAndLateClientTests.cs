@@ -50,7 +50,7 @@ public sealed class OldAndLateClientTests
     }
 
     [Fact]
-    public async Task The_client_ignores_unknown_JSON_members_but_throws_on_unknown_enum_values()
+    public async Task The_client_tolerates_unknown_JSON_members_and_enum_values_but_not_another_type()
     {
         var scenario = await TenderApiScenario.Start();
         await using var host = scenario.Host;
@@ -60,6 +60,9 @@ public sealed class OldAndLateClientTests
         Assert.Equal(404, (await Assert.ThrowsAsync<CentreRefusedException>(() => client.Tender(new("NONE")))).Problem.Status);
 
         handler.Rewrite = answer => answer["desk"] = "of_a_later_release";
+        Assert.False(Enum.IsDefined((await client.Tender(TenderApiScenario.Id)).Desk));
+
+        handler.Rewrite = answer => answer["desk"] = 1;
         var failure = await Assert.ThrowsAsync<JsonException>(() => client.Tender(TenderApiScenario.Id));
         Assert.Contains("unrecognized value at $.desk. If the centre runs a later release", failure.Message, StringComparison.Ordinal);
     }
