@@ -11,6 +11,7 @@ public sealed partial class ReleasedCommandsTests : IDisposable
     [InlineData("released/commands.txt")]
     [InlineData("released/e66d356/commands.txt")]
     [InlineData("released/8d31a34b/commands.txt")]
+    [InlineData("released/45856621/commands.txt")]
     public async Task Released_commands_keep_their_options(string list)
     {
         var faults = new List<string>();

@@ -34,6 +34,7 @@ public sealed class ApiChangesTests
     [InlineData("e66d356")]
     [InlineData("4ea24d56")]
     [InlineData("8d31a34b")]
+    [InlineData("45856621")]
     public async Task The_current_API_has_no_breaking_change_compared_with_each_listed_release(string commit)
     {
         var breaks = new ApiChanges(Released(commit), JsonNode.Parse((await ApiContract.Served.Description()).Json)!).BreakingChanges;

@@ -116,6 +116,8 @@ public sealed class ThirdReleaseCentre() : LaterReleaseCentre("4ea24d56");
 
 public sealed class FourthReleaseCentre() : LaterReleaseCentre("8d31a34b");
 
+public sealed class FifthReleaseCentre() : LaterReleaseCentre("45856621");
+
 /// <summary>
 /// Base fixture for the releases after the first. Each release's test data is in a folder named after its commit.
 /// </summary>
