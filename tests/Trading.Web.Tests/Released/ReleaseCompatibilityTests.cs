@@ -27,11 +27,38 @@ public sealed class ThirdReleaseTests(ThirdReleaseCentre centre) : ReleaseCompat
 [Trait(TestTier.Gate, "true")]
 public sealed class FourthReleaseTests(FourthReleaseCentre centre) : ReleaseCompatibilityTests(centre), IClassFixture<FourthReleaseCentre>;
 
+[Trait(TestTier.Name, TestTier.Extended)]
+[Trait(TestTier.Gate, "true")]
+public sealed class FifthReleaseTests(FifthReleaseCentre centre)
+    : ReleaseCompatibilityTests(centre), IClassFixture<FifthReleaseCentre>
+{
+    [Theory]
+    [InlineData("Trading.Client/1.4.0", false)]
+    [InlineData("Trading.Client/1.5.0", true)]
+    [InlineData("curl/8.5.0", true)]
+    public async Task Only_clients_that_know_them_get_the_printer_role_and_a_step_method(string agent, bool knows)
+    {
+        using var http = new HttpClient { BaseAddress = Centre.Host.Url };
+        var expected = new[] { ("/api/tenders/TEST-STEPS", "\"kind\":\"steps\""), ("/registration", "\"printer\"") };
+        foreach (var (path, value) in expected)
+        {
+            var request = Centre.Requests.Last(one => one.Path.EndsWith(path, StringComparison.Ordinal));
+
+            using var response = await Centre.Send(http, request with { UserAgent = agent });
+
+            var json = await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+            Assert.Equal(knows, json.Contains(value, StringComparison.Ordinal));
+        }
+    }
+}
+
 /// <summary>
 /// Checks that an earlier release's data directory, recorded requests and settings still work with the current code.
 /// </summary>
 public abstract class ReleaseCompatibilityTests(ReleasedCentre centre)
 {
+    protected ReleasedCentre Centre => centre;
+
     [Fact]
     public async Task Released_clients_get_compatible_responses()
     {

@@ -47,8 +47,7 @@ internal sealed class MemberPresenceMiddleware(RequestDelegate next, CommitteePr
     /// <summary>Any program can claim to be old, so the supervisor is alerted to each such exception.</summary>
     private static bool IsOlderClient(HttpRequest request, SessionTicket session)
     {
-        var isCurrentLibrary = request.Headers.UserAgent.ToString().Split('/') is ["Trading.Client", var text]
-            && Version.TryParse(text, out var version) && version >= FirstClientWithExceptions;
+        var isCurrentLibrary = ClientRelease.Named(request) >= FirstClientWithExceptions;
         return session.Way == IdentitySetup.TokenScheme && !isCurrentLibrary;
     }
 }

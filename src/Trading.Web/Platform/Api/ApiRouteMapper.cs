@@ -13,7 +13,8 @@ namespace Trading.Web.Platform.Api;
 /// <see cref="ErrorHandlingMiddleware"/> handles other exceptions.
 /// </summary>
 internal sealed class ApiRouteMapper(
-    UserDirectory people, WriteConcurrencyLimiter writeLimiter, AccessLog accessLog, CentreOrigin origins, InstalledCentres centres, IReadModelBarrier barrier)
+    UserDirectory people, WriteConcurrencyLimiter writeLimiter, AccessLog accessLog, CentreOrigin origins,
+    InstalledCentres centres, IReadModelBarrier barrier, CentreOptions options)
 {
     /// <summary>The header with which a user who has several roles selects one.</summary>
     public const string RoleHeader = "Trading-Role";
@@ -60,7 +61,7 @@ internal sealed class ApiRouteMapper(
                 await barrier.Wait(call.Aborted);
             }
 
-            return LegacyCliCompatibility.IsLegacyCli(http.Request) ? LegacyCliCompatibility.TrimResponse(endpoint, answer) : answer;
+            return ReleasedClientResponse.Adapt(answer, endpoint, http.Request, options.SecondReleaseClients);
         }
         catch (RefusedException e)
         {

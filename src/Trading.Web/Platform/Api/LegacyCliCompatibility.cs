@@ -1,7 +1,5 @@
 using System.Collections.Frozen;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Trading.Grains.Shell;
 
 namespace Trading.Web.Platform.Api;
 
@@ -31,19 +29,13 @@ internal static class LegacyCliCompatibility
     public static bool IsLegacyLibrary(HttpRequest request) =>
         request.Headers is { Accept: ["*/*"], UserAgent.Count: 0 };
 
-    /// <summary>Returns the response without the members that the CLI does not know.</summary>
-    public static IResult TrimResponse(ApiEndpoint endpoint, IResult answer)
+    /// <summary>Removes the members that the CLI does not know from the response of an operation that it uses.</summary>
+    public static void TrimResponse(JsonNode? json, ApiEndpoint endpoint)
     {
-        if (answer is not (IValueHttpResult { Value: { } value }
-            and IStatusCodeHttpResult { StatusCode: < StatusCodes.Status300MultipleChoices and var status })
-            || KnownMembers.Value[""].GetValueOrDefault(endpoint.Name) is not { } type)
+        if (KnownMembers.Value[""].GetValueOrDefault(endpoint.Name) is { } type)
         {
-            return answer;
+            RemoveUnknown(json, type);
         }
-
-        var json = JsonSerializer.SerializeToNode(value, endpoint.Answer!, GrainJson.Options);
-        RemoveUnknown(json, type);
-        return ApiResults.Json(json, status);
     }
 
     /// <summary>Removes the members that the named type did not have in the first release.</summary>

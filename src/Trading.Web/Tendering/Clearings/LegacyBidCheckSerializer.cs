@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Trading.Evaluation.Clearing;
-using Trading.Evaluation.Papers;
 using Trading.Grains.Shell;
 using Trading.Web.Platform.Api;
 
@@ -18,9 +17,27 @@ internal static class LegacyBidCheckSerializer
     /// <summary>Returns the reports in the form that the requesting client can read.</summary>
     public static byte[] ToJson(ClearedLot lot, HttpRequest request, bool servesSecondRelease)
     {
-        var isOld = LegacyCliCompatibility.IsLegacyLibrary(request);
-        return LegacyCliCompatibility.IsLegacyCli(request) || (isOld && servesSecondRelease) ? BeforeThirdRelease(lot, request)
-            : (isOld ? ForThirdRelease(WithLegacyMapping(WithoutOutcomes(lot))) : lot).ToCanonicalJson();
+        if (ClientRelease.Of(request, servesSecondRelease) is not { } release)
+        {
+            return lot.ToCanonicalJson();
+        }
+
+        var json = release switch
+        {
+            { Major: 1, Minor: < 3 } => BeforeThirdRelease(lot, request),
+            { Major: 1, Minor: 3 } => WithLegacyMapping(WithoutOutcomes(lot)).ToCanonicalJson(),
+            _ => lot.ToCanonicalJson(),
+        };
+        var filter = new AddedValueFilter(release);
+        if (!filter.Affects(typeof(ClearedLot)))
+        {
+            return json;
+        }
+
+        var filtered = JsonNode.Parse(json);
+        return filter.Apply(filtered, typeof(ClearedLot))
+            ? JsonSerializer.SerializeToUtf8Bytes(filtered, GrainJson.Options)
+            : json;
     }
 
     /// <summary>Removes the results of the checks. An unconfirmed finding still says so in its text.</summary>
@@ -36,18 +53,6 @@ internal static class LegacyBidCheckSerializer
     {
         Report = lot.Report with { Method = lot.Report.Method with { Columns = columns with { Tax = null, Forms = null } } },
     };
-
-    private static ClearedLot ForThirdRelease(ClearedLot lot) => lot.Report.UnreadFiles is not { } files ? lot : lot with
-    {
-        Report = lot.Report with { UnreadFiles = [.. files.Select(file => file with { Reason = LegacyReason(file) })] },
-    };
-
-    /// <summary>
-    /// Maps the reason why a file was not read to a value that the third client release knows. That release has a
-    /// single value for all exceeded limits, and a single value for scanned pages.
-    /// </summary>
-    private static UnreadReason LegacyReason(UnreadFile file) => file.IsOverBudget() ? UnreadReason.TooLarge
-        : file.Reason == UnreadReason.PartlyImages ? UnreadReason.MostlyImages : file.Reason;
 
     /// <summary>
     /// Serializes the reports for clients before the third release. Checks that did not run become yellow (warning)
