@@ -89,7 +89,11 @@ public sealed class PaymentClaimTests
     {
         var credited = Claimed.When(Act(Actor.Platform, new CreditDeposit(Money.FromYuan(600_000))));
 
-        credited.AssertRefused(ByTenderee(new AnswerPayment(1, 1, true)), ContractRefusal.PaymentClaimUnknown);
+        var refusal = credited.AssertRefused(
+            ByTenderee(new AnswerPayment(1, 1, true)), ContractRefusal.PaymentClaimUnknown);
+
+        Assert.Contains("exceeds the amount still owed", refusal.English, StringComparison.Ordinal);
+        Assert.Equal($"{credited.State.Payables[0].Open.Fen}", refusal.Facts["open_fen"]);
     }
 
     [Fact]

@@ -19,15 +19,15 @@ namespace Trading.Application.Tendering.Bidding;
 internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore documents, ReceiptSigner receipts, ICentreKeys keys)
     : ICommandHandler<SubmitBidRequest, SubmitBid>
 {
-    private static readonly Refusal StatementUnreadable = new(
-        nameof(StatementUnreadable),
+    private static readonly RefusalList Declare = new();
+
+    private static readonly Refusal StatementUnreadable = Declare.Invalid(
         "The signed bid statement is not in the required format (submit/1 or replace/1).",
         "声明不是 submit/1 或 replace/1 记录。",
         "docs/spec/sealing.md submit/1");
 
-    private static readonly Refusal FileNotUploaded = new(
-        nameof(FileNotUploaded), "You have not completely uploaded a file listed in the statement.", "声明所列文件未由您完整上传。",
-        "电子招标投标办法 第二十七条");
+    private static readonly Refusal FileNotUploaded = Declare.Invalid(
+        "You have not completely uploaded a file listed in the statement.", "声明所列文件未由您完整上传。", "电子招标投标办法 第二十七条");
 
     /// <summary>
     /// How many bytes to read from the start of a sealed file on each attempt to get its header. The first size fits a

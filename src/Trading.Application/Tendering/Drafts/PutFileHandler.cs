@@ -23,13 +23,15 @@ internal sealed class PutFileHandler(
     IGrainFactory grains, CallerUploads uploads, IDocumentStore documents, IBidCheckFileSource files)
     : ICommandHandler<PutFileRequest, PutFile>
 {
+    private static readonly RefusalList Declare = new();
+
     /// <summary>
     /// The maximum size in bytes of a file whose text is checked. Larger files are assumed to be drawings.
     /// </summary>
     private const long MaxCheckedBytes = 32L * 1024 * 1024;
 
-    private static readonly Refusal FileNotUploaded = new(
-        nameof(FileNotUploaded), "You have not completely uploaded this file.", "该文件未由您完整上传。");
+    private static readonly Refusal FileNotUploaded = Declare.Invalid(
+        "You have not completely uploaded this file.", "该文件未由您完整上传。");
 
     public async Task<PutFile> Prepare(CommandContext context, PutFileRequest request, CancellationToken cancellation)
     {

@@ -127,7 +127,7 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
 
     /// <summary>The reason why the task is blocked; null if it can be done now.</summary>
     public InboxBlockReason? Wait => Task.Wait is not { } wait ? null
-        : wait.From is null && RefusalNextActions.ByCode.TryGetValue(wait.Code, out var next)
+        : wait.From is null && RefusalCatalog.OfRules.Find(wait.Code)?.Advice is { } next
             ? new InboxBlockReason(wait.Chinese + next.Chinese, $"{wait.English} {next.English}")
             : InboxBlockReason.Of(wait);
 

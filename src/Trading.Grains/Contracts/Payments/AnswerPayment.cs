@@ -47,7 +47,7 @@ public sealed record AnswerPayment(int Number, int Claim, bool IsAgreed, string?
         var wouldOverpay = IsAgreed && !claim.IsCounted && claim.Payment.Amount > payable.Open;
         if (wouldOverpay)
         {
-            return ContractRefusal.PaymentClaimUnknown;
+            return ContractRefusal.PaymentClaimAbove(payable.Open);
         }
 
         return new PaymentAnswered(Number, Claim, IsAgreed, Text) { At = act.ReceivedAt, By = act.Actor };

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Assist;
@@ -9,35 +8,37 @@ namespace Trading.Grains.Assist;
 /// </summary>
 public static class AssistRefusal
 {
-    private static readonly List<Refusal> _all = [];
+    private static readonly RefusalList Declare = new();
 
-    public static readonly Refusal ModelOff = Is("No language model is configured at this centre.", "本中心没有接入模型。");
+    public static readonly Refusal ModelOff = Declare.Conflict(
+        "No language model is configured at this centre.", "本中心没有接入模型。", advice: Next.ContinueWithoutModel);
 
-    public static readonly Refusal NothingForModel = Is(
-        "There is no text for the language model to read. It cannot read scanned pages.", "没有可供模型阅读的文字；扫描件没有文字。");
+    public static readonly Refusal NothingForModel = Declare.Conflict(
+        "There is no text for the language model to read. It cannot read scanned pages.",
+        "没有可供模型阅读的文字；扫描件没有文字。",
+        advice: Next.ContinueWithoutModel);
 
-    public static readonly Refusal TooManyModelAnswers = Is(
+    public static readonly Refusal TooManyModelAnswers = Declare.Conflict(
         "The language model accepts at most 2,000 questions per subject, such as one evaluation or one draft "
         + "tender. This limit has been reached.",
-        "就这件事已经问过模型两千次，不再询问。");
+        "就这件事已经问过模型两千次，不再询问。",
+        advice: Next.ContinueWithoutModel);
 
-    public static readonly Refusal ModelBusy = Is(
-        "The language model is busy with other questions. Ask again in a moment.", "模型正在回答其他问题，请稍后再问。");
+    public static readonly Refusal ModelBusy = Declare.Unavailable(
+        "The language model is busy with other questions. Ask again in a moment.",
+        "模型正在回答其他问题，请稍后再问。",
+        releasedStatus: 409);
 
-    public static readonly Refusal ModelSilent = Is(
-        "The language model did not answer in time. You can still use the rest of this page.", "模型没有按时答复；本页其他功能不受影响。");
+    public static readonly Refusal ModelSilent = Declare.UpstreamFailed(
+        "The language model did not answer in time. You can still use the rest of this page.",
+        "模型没有按时答复；本页其他功能不受影响。",
+        advice: Next.ContinueWithoutModel, releasedStatus: 409);
 
-    public static readonly Refusal ModelAnswerWrong = Is(
+    public static readonly Refusal ModelAnswerWrong = Declare.UpstreamFailed(
         "The language model's answer cannot be shown, because it is too long or in the wrong format.",
-        "模型的答复过长或者不符合约定的格式，不予显示。");
+        "模型的答复过长或者不符合约定的格式，不予显示。",
+        advice: Next.ContinueWithoutModel, releasedStatus: 409);
 
     /// <summary>All refusals, in order of precedence.</summary>
-    public static ImmutableArray<Refusal> All { get; } = [.. _all];
-
-    private static Refusal Is(string english, string chinese, [CallerMemberName] string code = "")
-    {
-        var refusal = new Refusal(code, english, chinese);
-        _all.Add(refusal);
-        return refusal;
-    }
+    public static ImmutableArray<Refusal> All { get; } = Declare.InOrder;
 }

@@ -5,34 +5,34 @@ namespace Trading.Grains.Outages;
 
 public static class OutageRefusal
 {
-    public static readonly Refusal OutageMalformed = new(
-        nameof(OutageMalformed),
+    private static readonly RefusalList Declare = new();
+
+    public static readonly Refusal OutageMalformed = Declare.Invalid(
         "The outage must have started within the last 72 hours. Its end must be after its start and at most 24 "
         + "hours from now. Give a one-line reason of up to 500 characters.",
         "中断的开始时间须在过去 72 小时之内，结束时间须晚于开始时间且不迟于 24 小时之后；原因为一行，不超过 500 字。");
 
-    public static readonly Refusal OutageRecordedAlready = new(
-        nameof(OutageRecordedAlready), "The period overlaps an outage that was already confirmed.", "该时段与已确认的中断重叠。");
+    public static readonly Refusal OutageRecordedAlready = Declare.Conflict(
+        "The period overlaps an outage that was already confirmed.", "该时段与已确认的中断重叠。", advice: Next.DoneByAnother);
 
-    public static readonly Refusal OutageReportUnknown = new(
-        nameof(OutageReportUnknown),
+    public static readonly Refusal OutageReportUnknown = Declare.Conflict(
         "This outage report has already been reviewed, or a newer report has replaced it.",
-        "该中断报告已经处理或者已被替换。");
+        "该中断报告已经处理或者已被替换。",
+        advice: Next.DoneByAnother);
 
-    public static readonly Refusal ClockPaused = new(
-        nameof(ClockPaused),
+    public static readonly Refusal ClockPaused = Declare.Conflict(
         "The countdown for this step was paused by a system outage. Before continuing, announce when it will "
         + "resume.",
         "计时已暂停，请先公告恢复时间。");
 
-    public static readonly Refusal NotPaused = new(
-        nameof(NotPaused),
+    public static readonly Refusal NotPaused = Declare.Conflict(
         "No countdown paused by a system outage is waiting for a restart time.",
-        "没有等待公告恢复时间的时限。");
+        "没有等待公告恢复时间的时限。",
+        advice: Next.DoneByAnother);
 
-    public static readonly Refusal ResumptionTimeInvalid = new(
-        nameof(ResumptionTimeInvalid),
-        "Choose a time from 09:00 to 17:00 on a working day, at least 30 working minutes and at most 30 days from now.",
+    public static readonly Refusal ResumptionTimeInvalid = Declare.Invalid(
+        "Choose a time from 09:00 to 17:00 on a working day, at least 30 working minutes and at most 30 days from "
+        + "now.",
         "请选择工作日 9:00 至 17:00 之间的时间：至少提前 30 分钟（按工作时间计），最迟在 30 日之内。");
 
     public static ImmutableArray<Refusal> All { get; } =

@@ -12,22 +12,20 @@ namespace Trading.Web.Parties.Login;
 /// <summary>Serves the certificates of the centre and its trusted CAs, and issues test certificates if the test CA is on.</summary>
 internal sealed class TestCaApi(CentreKeys keys, TimeProvider clock) : IApiService
 {
-    private static readonly Refusal TestCaOff = new(
-        nameof(TestCaOff), "This centre has no test CA.", "本平台未启用测试 CA。");
+    private static readonly RefusalList Declare = new();
 
-    private static readonly Refusal CertifyMalformed = new(
-        nameof(CertifyMalformed),
+    private static readonly Refusal TestCaOff = Declare.Forbidden("This centre has no test CA.", "本平台未启用测试 CA。");
+
+    private static readonly Refusal CertifyMalformed = Declare.Invalid(
         "The certificate request is not in the required format (certify/1).",
-        "声明不是 certify/1 记录。", "docs/spec/sealing.md certify/1");
+        "声明不是 certify/1 记录。",
+        "docs/spec/sealing.md certify/1");
 
-    private static readonly Refusal CertifySignatureInvalid = new(
-        nameof(CertifySignatureInvalid), "The statement is not signed by the key to be certified.",
-        "声明未由所申请的密钥签名。");
+    private static readonly Refusal CertifySignatureInvalid = Declare.Invalid(
+        "The statement is not signed by the key to be certified.", "声明未由所申请的密钥签名。");
 
-    private static readonly Refusal CodeNotYours = new(
-        nameof(CodeNotYours),
-        "Enter a valid credit code other than the trading centre's own.",
-        "统一社会信用代码无效，或为交易中心自身代码。");
+    private static readonly Refusal CodeNotYours = Declare.Forbidden(
+        "Enter a valid credit code other than the trading centre's own.", "统一社会信用代码无效，或为交易中心自身代码。");
 
     public async Task<IResult> Issue(ApiRequestContext call)
     {

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Trading.Application.Platform;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
+using Trading.Web.Platform.OpenApi;
 
 namespace Trading.Web.Platform.Api;
 
@@ -15,9 +15,15 @@ internal static partial class RefusalAdvice
     /// Returns the advice specific to the refusal's code, if there is any. Otherwise returns general advice for its
     /// HTTP status, or null if the refusal's message already tells the user what to do.
     /// </summary>
-    public static NextAction? Of(Refusal refusal) =>
-        RefusalNextActions.ByCode.GetValueOrDefault(refusal.Code)
-        ?? (Instruction().IsMatch(refusal.Chinese) ? null : OfStatus(RefusalStatusCodes.Of(refusal.Code)));
+    public static NextAction? Of(Refusal refusal)
+    {
+        if (RefusalCodes.Catalog.Find(refusal.Code)?.Advice is { } advice)
+        {
+            return new(advice.Chinese, advice.English);
+        }
+
+        return Instruction().IsMatch(refusal.Chinese) ? null : OfStatus(RefusalStatusCodes.Of(refusal.Code));
+    }
 
     private static NextAction OfStatus(int status) => status switch
     {

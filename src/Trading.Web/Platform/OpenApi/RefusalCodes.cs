@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
 using Trading.Application.Platform;
-using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Web.Platform.Api;
 
@@ -14,7 +13,12 @@ internal static class RefusalCodes
 {
     public const string Name = "RefusalCode";
 
-    private const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
+    private static readonly Lazy<RefusalCatalog> Declared = new(() => new(
+        typeof(Refusal).Assembly, Assembly.Load("Trading.Silo"), typeof(ApiRefusals).Assembly,
+        typeof(RefusalCodes).Assembly));
+
+    /// <summary>Every refusal that the API can return.</summary>
+    public static RefusalCatalog Catalog => Declared.Value;
 
     public static JsonObject Schema() => new()
     {
@@ -25,18 +29,5 @@ internal static class RefusalCodes
             .Select(same => KeyValuePair.Create($"{same.Key}", (JsonNode?)OpenApiSchemaBuilder.StringArray(same)))),
     };
 
-    /// <summary>Finds the static refusal fields by reflection.</summary>
-    internal static IEnumerable<Refusal> Declared() => Types().SelectMany(type => type.GetFields(Static))
-        .Where(field => field.FieldType == typeof(Refusal)).Select(field => field.GetValue(null)).OfType<Refusal>();
-
-    /// <summary>Finds the factory methods of <see cref="ApiRefusals"/> and the document store, each named after its code.</summary>
-    internal static IEnumerable<MethodInfo> Factories() => Types().Where(type => type == typeof(ApiRefusals) || type.Name == "DocumentRefusals")
-        .SelectMany(type => type.GetMethods(BindingFlags.Static | BindingFlags.Public))
-        .Where(method => method.ReturnType == typeof(Refusal) || method.ReturnType == typeof(DocumentRefusedException));
-
-    private static IEnumerable<string> All() => Declared().Select(refusal => refusal.Code).Concat(Factories().Select(method => method.Name));
-
-    private static IEnumerable<Type> Types() =>
-        new[] { typeof(Refusal).Assembly, Assembly.Load("Trading.Silo"), typeof(ApiRefusals).Assembly, typeof(RefusalCodes).Assembly }
-            .SelectMany(assembly => assembly.GetTypes()).Where(type => !type.ContainsGenericParameters);
+    private static IEnumerable<string> All() => Catalog.All.Select(definition => definition.Refusal.Code);
 }

@@ -10,10 +10,12 @@ internal sealed class AuditApi(
     IAuditTrail auditTrail, AuditHistoryReader historyReader, IJournalIntegrityChecker journalChecks, TimeProvider clock)
     : IApiService
 {
-    private static readonly Refusal CheckRuns = new(
-        nameof(CheckRuns),
+    private static readonly RefusalList Declare = new();
+
+    private static readonly Refusal CheckRuns = Declare.Conflict(
         "An integrity check of the journal is already running.",
-        "日志链核验正在进行。");
+        "日志链核验正在进行。",
+        advice: new("本次核验结束之后，您可以刷新页面查看结果。", "Reload the page for the result once this check has finished."));
 
     /// <summary>Searches the unrestricted audit events, which both auditors and supervisors may see.</summary>
     public async Task<IResult> Search(ApiRequestContext call) =>

@@ -13,15 +13,16 @@ namespace Trading.Web.Supervision.Audit;
 /// </summary>
 public sealed class AuditForm
 {
+    private static readonly RefusalList Declare = new();
+
     /// <summary>The maximum length of a reason, in characters.</summary>
     public const int ReasonLimit = 200;
 
     private const int MaxFieldLength = 200;
 
-    public static readonly Refusal LookNeedsReason = new(
-        nameof(LookNeedsReason),
-            "Enter a reason for access of 1 to 200 characters. The reason is recorded.",
-            "请写明查阅理由（1 至 200 个字符），理由将被记录。",
+    public static readonly Refusal LookNeedsReason = Declare.Invalid(
+        "Enter a reason for access of 1 to 200 characters. The reason is recorded.",
+        "请写明查阅理由（1 至 200 个字符），理由将被记录。",
         "GB/T 22239-2019");
 
     private static readonly TimeSpan BeijingOffset = TimeSpan.FromHours(8);

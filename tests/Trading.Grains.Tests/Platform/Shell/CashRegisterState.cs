@@ -32,7 +32,7 @@ public abstract record TillEvent
 
 public sealed class TillRules : IDecider<CashRegisterState, TillCommand, TillEvent>
 {
-    public static readonly Refusal TooLittle = new("TooLittle", "There is not so much in it.", "余额不足。");
+    public static readonly Refusal TooLittle = new RefusalList().Conflict("There is not so much in it.", "余额不足。");
 
     public static CashRegisterState Initial(string key) => new(key, 0, []);
 

@@ -64,6 +64,10 @@ public sealed class MemberPresenceTests
         absent.AssertRefused(TenderRefusal.NotCommitteeMember, 1, Excuse);
         absent.Play.AssertRefused(TenderRefusal.SeatUnknown, Supervisor, Excuse with { Member = 6 });
         absent.AssertRefused(TenderRefusal.TextMalformed, 2, longest with { Reason = longest.Reason + "字" });
+        var tooLong = absent.Play.Decide(Supervisor, longest with { Reason = longest.Reason + "字" });
+        Assert.StartsWith(
+            "Enter 1 to 200 characters", Assert.IsType<Decision<TenderEvent>.Refused>(tooLong).Refusal.English,
+            StringComparison.Ordinal);
         Assert.Equal(["presence_exceptions"], Warnings(absent.When(Supervisor, longest).SubmitScoreSheet(2)));
     }
 

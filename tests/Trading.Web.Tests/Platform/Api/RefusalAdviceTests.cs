@@ -1,7 +1,5 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Trading.Application.Platform;
-using Trading.Grains.Documents;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Api;
@@ -11,14 +9,6 @@ namespace Trading.Web.Tests.Platform.Api;
 
 public sealed class RefusalAdviceTests
 {
-    [Fact]
-    public void Advice_is_given_only_for_codes_that_exist()
-    {
-        var schema = RefusalCodes.Schema().ToJsonString();
-
-        Assert.All(RefusalNextActions.ByCode.Keys, code => Assert.Contains($"\"{code}\"", schema, StringComparison.Ordinal));
-    }
-
     [Fact]
     public void A_refusal_without_advice_of_its_own_gets_the_default_advice_for_its_HTTP_status()
     {
@@ -31,12 +21,7 @@ public sealed class RefusalAdviceTests
     public void Every_conflict_refusal_has_specific_advice_instead_of_the_generic_text()
     {
         var generic = RefusalAdvice.Of(TenderRefusal.TooManyCustodyTests with { Code = "Unlisted" });
-        var created =
-            from factory in RefusalCodes.Factories()
-            where RefusalStatusCodes.Of(factory.Name) == StatusCodes.Status409Conflict
-            let result = factory.Invoke(null, [.. factory.GetParameters().Select(one => one.ParameterType == typeof(string) ? "x" : null)])
-            select result as Refusal ?? ((DocumentRefusedException)result!).Refusal;
-        Refusal[] all = [.. RefusalCodes.Declared(), .. created];
+        Refusal[] all = [.. RefusalCodes.Catalog.All.Select(definition => definition.Refusal)];
 
         Assert.Contains(all, refusal => refusal.Code == "DepositIsFrozen");
         Assert.All(all, refusal => Assert.False(RefusalAdvice.Of(refusal) == generic, $"{refusal.Code} needs advice: {refusal.Chinese}"));

@@ -6,26 +6,30 @@ namespace Trading.Grains.Law;
 /// <summary>Refusals of a time limit query.</summary>
 public static class TimeLimitQueryRefusal
 {
-    public static readonly Refusal OneDayNeeded = new(
-        nameof(OneDayNeeded), "Enter one date: either the start or the intended end of the time limit.", "请填写一个日期：时限开始的日期，或者应当结束的日期。");
+    private static readonly RefusalList Declare = new();
 
-    public static readonly Refusal DayUnreadable = new(nameof(DayUnreadable), "The date is invalid.", "没有这一天。");
+    public static readonly Refusal OneDayNeeded = Declare.Invalid(
+        "Enter one date: either the start or the intended end of the time limit.", "请填写一个日期：时限开始的日期，或者应当结束的日期。");
 
-    public static readonly Refusal PauseUnreadable = new(
-        nameof(PauseUnreadable), "Give a pause as its first and last dates, such as 2027-03-05..2027-03-09.", "暂停写作首日和末日，例如 2027-03-05..2027-03-09。");
+    public static readonly Refusal DayUnreadable = Declare.Invalid("The date is invalid.", "没有这一天。");
 
-    public static readonly Refusal LawPackUnknown = new(
-        nameof(LawPackUnknown),
+    public static readonly Refusal PauseUnreadable = Declare.Invalid(
+        "Give a pause as its first and last dates, such as 2027-03-05..2027-03-09.",
+        "暂停写作首日和末日，例如 2027-03-05..2027-03-09。");
+
+    public static readonly Refusal LawPackUnknown = Declare.Invalid(
         "No legal rules were found for this procurement method on that date. Check the method and the date.",
         "没有这种采购方式，或者当日没有生效的规则版本。");
 
-    public static readonly Refusal ClockUnknown = new(nameof(ClockUnknown),
+    public static readonly Refusal ClockUnknown = Declare.Invalid(
         "This time limit was not found in the selected set of legal rules.", "该规则版本没有这个时限。");
 
-    public static readonly Refusal ClockNotInForce = new(nameof(ClockNotInForce), "The rule is not in force on that day.", "该规定在当日没有生效。");
+    public static readonly Refusal ClockNotInForce = Declare.Invalid(
+        "The rule is not in force on that day.", "该规定在当日没有生效。");
 
-    public static readonly Refusal StartNotAsked = new(
-        nameof(StartNotAsked), "This time limit sets a latest date, so it can only be counted forward from its start.", "这个时限规定最迟何时办理，只能从开始的日期计算，不能倒推。");
+    public static readonly Refusal StartNotAsked = Declare.Invalid(
+        "This time limit sets a latest date, so it can only be counted forward from its start.",
+        "这个时限规定最迟何时办理，只能从开始的日期计算，不能倒推。");
 
     /// <summary>All refusals, for callers that map their codes to responses.</summary>
     public static IReadOnlyList<Refusal> All { get; } =

@@ -34,7 +34,7 @@ public sealed record ExcusePresence(LotId Lot, int Member, string Reason) : Comm
 
         if (!EnquiryRules.IsValidText(Reason) || Reason.Length > MaximumReason)
         {
-            return TenderRefusal.TextMalformed;
+            return TenderRefusal.TextWithin("reason", MaximumReason);
         }
 
         var evaluation = act.Lot.Evaluation!;
