@@ -7,10 +7,14 @@ tendering_tests=(Trading.Web.Tests.{Tendering,Pilot,Experts,Deposits,Contracts,C
 
 step_dependencies() { tests/install-dependencies; }
 
-# The README's test command, on a machine with only what the README asks for. Its build runs the analyzers and ESLint.
+# The README's test command, widened to the standard tier, on a machine with only what the README asks for. Its build
+# runs the analyzers, ESLint and the browser check.
+step_standard_tests() { Tier=Standard step_quick_tests; }
+
+# The same command as users run it, with a sample of the generated cases.
 step_quick_tests() { Lint=true check_tests readme_command '^dotnet test$'; }
 
-# After quick_tests, only the benchmarks are left to compile.
+# After standard_tests, only the benchmarks are left to compile.
 step_lint_build() { dotnet build -p:Lint=true; }
 
 step_build() { dotnet build; }

@@ -122,6 +122,7 @@ public sealed class PreSealCheckTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public async Task The_anonymity_check_still_finds_the_bidders_name_when_another_file_crashes_the_parser()
     {
         var policy = await TestTender.MakeAsync(_cli);

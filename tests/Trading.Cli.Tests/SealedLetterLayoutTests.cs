@@ -4,6 +4,7 @@ using Trading.Grains.Draws;
 
 namespace Trading.Cli.Tests;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SealedLetterLayoutTests
 {
     [Fact]

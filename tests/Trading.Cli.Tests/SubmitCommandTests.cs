@@ -8,6 +8,7 @@ using Trading.Proofs.Records;
 namespace Trading.Cli.Tests;
 
 /// <summary>Tests login and submission with real keys, files and receipts against a fake centre.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SubmitCommandTests : IDisposable
 {
     private readonly CliFixture _cli = new();

@@ -4,6 +4,7 @@ using Trading.Evaluation.Papers;
 
 namespace Trading.Parsing.Tests;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class ParserPoolTests
 {
     private static readonly ParserBudget Small = new(TimeSpan.FromSeconds(1), 128 << 20);

@@ -184,6 +184,7 @@ public abstract class SiloSetupTests : IDisposable
     }
 }
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SqliteNodeTests() : SiloSetupTests(TestDatabaseKind.Sqlite);
 
 [OnPostgres]

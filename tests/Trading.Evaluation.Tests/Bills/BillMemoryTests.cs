@@ -10,6 +10,7 @@ namespace Trading.Evaluation.Tests.Bills;
 /// </summary>
 [CollectionDefinition(nameof(BillMemoryTests), DisableParallelization = true)]
 [Collection(nameof(BillMemoryTests))]
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class BillMemoryTests
 {
     [Fact]

@@ -412,6 +412,7 @@ public sealed class MalformedWorkbookTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_flipped_byte_never_causes_an_exception()
     {
         var good = SampleBillBuilder.Bytes(SampleBillBuilder.Priced(itemsPerUnit: 1));

@@ -22,6 +22,7 @@ public sealed class ExtremeNumberTests
     ];
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Extreme_figures_are_checked_without_overflow()
     {
         foreach (var (quantity, price, amount) in _rows)

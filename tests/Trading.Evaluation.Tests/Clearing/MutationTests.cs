@@ -12,6 +12,7 @@ namespace Trading.Evaluation.Tests.Clearing;
 /// detected if the expected rule reports the changed item. Any finding that the change does not explain counts as a
 /// false alarm.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class MutationTests(ITestOutputHelper output)
 {
     private const int SeedsPerKind = 10;

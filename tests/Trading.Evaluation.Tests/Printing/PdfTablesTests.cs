@@ -4,6 +4,7 @@ using UglyToad.PdfPig;
 
 namespace Trading.Evaluation.Tests.Printing;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class PdfTablesTests
 {
     [Theory]

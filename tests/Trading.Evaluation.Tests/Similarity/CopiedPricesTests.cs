@@ -6,7 +6,7 @@ namespace Trading.Evaluation.Tests.Similarity;
 /// <summary>Measures price signals on seeded pairs with 20 or more items, priced from 5 to 5,000 yuan.</summary>
 public sealed class CopiedPricesTests(ITestOutputHelper output)
 {
-    private const int Pairs = 200;
+    private static readonly int Pairs = GeneratedCases.Count(200);
 
     [Theory]
     [InlineData(11, 98, false)]

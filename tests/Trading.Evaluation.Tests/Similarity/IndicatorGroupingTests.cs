@@ -51,6 +51,7 @@ public sealed class IndicatorGroupingTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_lot_of_2000_bids_is_checked_and_exported_but_2001_bids_are_refused()
     {
         var cleared = LotClearing.Run(Lot(2_000, bid => Text(bid % 1_999, 500)), ClearingPack.Works2026);

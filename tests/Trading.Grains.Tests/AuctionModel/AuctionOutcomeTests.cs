@@ -21,7 +21,7 @@ public sealed class AuctionOutcomeTests(ITestOutputHelper output)
     [Fact]
     public void Random_sales_give_the_same_winner_price_and_deposit_outcomes_as_the_reference_models()
     {
-        var count = Setting("TRADING_SEQUENCES", DefaultSales);
+        var count = GeneratedCases.Count(DefaultSales, "TRADING_SEQUENCES");
         var accepted = new SortedDictionary<string, int>(StringComparer.Ordinal);
         var failures = new List<(int Seed, string Message, string[] Log)>();
         foreach (var seed in Enumerable.Range(Setting("TRADING_SEED", 1), count))

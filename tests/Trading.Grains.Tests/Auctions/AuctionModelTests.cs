@@ -21,8 +21,7 @@ public sealed class AuctionModelTests(ITestOutputHelper output)
     /// </summary>
     private static readonly TimeSpan TimeStep = TimeSpan.FromSeconds(10);
 
-    private static readonly int MaxStates =
-        int.Parse(Environment.GetEnvironmentVariable("TRADING_MODEL_STATES") ?? "48000", CultureInfo.InvariantCulture) / Forms.Count;
+    private static readonly int MaxStates = GeneratedCases.Count(48_000, "TRADING_MODEL_STATES") / Forms.Count;
 
     private static readonly SealedPrice DummySealedPrice = new(default, "");
 
@@ -64,7 +63,12 @@ public sealed class AuctionModelTests(ITestOutputHelper output)
             }
         }
 
-        Assert.Superset(new HashSet<string> { nameof(AssetSold), nameof(AuctionStage.Confirmed), nameof(AuctionStage.Defaulted) }, results);
+        if (!GeneratedCases.AreSampled)
+        {
+            HashSet<string> endings = [nameof(AssetSold), nameof(AuctionStage.Confirmed), nameof(AuctionStage.Defaulted)];
+            Assert.Superset(endings, results);
+        }
+
         output.WriteLine($"{form}: {seen.Count} states");
         Assert.True(seen.Count == MaxStates, $"{form}: only {seen.Count} states");
     }

@@ -21,7 +21,8 @@ public sealed class AwardModelTests(ITestOutputHelper output)
     {
         // Building a tender is slow because of its signatures, so each tender is reused as the starting point for
         // several sequences.
-        var (count, sequencesPerTender, archiveEvery) = (Setting("TRADING_SEQUENCES", 200), 10, Setting("TRADING_ARCHIVE_EVERY", 50));
+        var count = GeneratedCases.Count(200, "TRADING_SEQUENCES");
+        var (sequencesPerTender, archiveEvery) = (10, Setting("TRADING_ARCHIVE_EVERY", 50));
         var groups = Gen.CollectToArray(
             Enumerable.Range(0, count / sequencesPerTender),
             n => TenderVariant.Any(TenderVariant.Methods[n % TenderVariant.Methods.Length]).SelectMany(variant => SimulationStepSequence.GeneratorFor(variant).ArrayOf(sequencesPerTender)));
@@ -34,8 +35,11 @@ public sealed class AwardModelTests(ITestOutputHelper output)
 
         output.WriteLine($"{runs} sequences, {_secondContracts} second contracts; accepted steps: {string.Join(' ', _accepted)}");
         Assert.True(_failures.Count == 0, string.Join('\n', _failures.Select(one => $"{one.Value.Count} × {one.Key}\n    {one.Value.Example}")));
-        Assert.DoesNotContain(_accepted, one => one.Value == 0);
-        Assert.True(_secondContracts > 0, "No lot reached a second contract.");
+        if (!GeneratedCases.AreSampled)
+        {
+            Assert.DoesNotContain(_accepted, one => one.Value == 0);
+            Assert.True(_secondContracts > 0, "No lot reached a second contract.");
+        }
     }
 
     /// <summary>
@@ -91,6 +95,7 @@ public sealed class AwardModelTests(ITestOutputHelper output)
         + "UpholdComplaint:0:3684")]
     [InlineData("works+limit+plan+hearing+27606 Publish Expose:0:8835 Inbox:0:5617 UpholdObjection:0:6120 Suspend:0:8189 "
         + "Inbox:0:6620 Inbox:1:2899 Inbox:1:4014 Inbox:0:3992 Inbox:0:1504 UpholdObjection:0:3819 Expose:1:770")]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Action_sequences_that_exposed_past_bugs_no_longer_break_any_invariant(string text)
     {
         var sequence = SimulationStepSequence.Parse(text);

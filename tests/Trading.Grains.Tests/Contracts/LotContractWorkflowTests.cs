@@ -22,6 +22,7 @@ namespace Trading.Grains.Tests.Contracts;
 /// Revision 6 of the rules could not put a contract on hold, so journals written under it may contain unlawful
 /// contracts. Tests that the workflow detects those contracts.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class LotContractWorkflowTests : IDisposable
 {
     private const string Archived = "Inbox Inbox Inbox Annul:1 Wait:0:4 HandOver Close Close:1";

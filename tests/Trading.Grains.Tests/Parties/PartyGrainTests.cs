@@ -7,6 +7,7 @@ using Trading.Proofs.Certificates;
 
 namespace Trading.Grains.Tests.Parties;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class PartyGrainTests : IAsyncLifetime
 {
     private static readonly TestParty Bidder = new(101, "测试投标人一公司");

@@ -5,6 +5,7 @@ namespace Trading.Grains.Tests.SingleParticipant;
 /// <summary>
 /// Keeps the generator honest: it must get every command accepted that is not listed here with a reason.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class CommandCoverageTests
 {
     /// <summary>Deviations that lead to states which no honest run reaches.</summary>

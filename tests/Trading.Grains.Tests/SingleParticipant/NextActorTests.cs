@@ -34,6 +34,7 @@ public sealed class NextActorTests
 
     [Theory]
     [MemberData(nameof(Methods))]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Every_state_from_the_notice_to_the_report_names_somebody_under_any_terms_and_amendments(string method) =>
         Prop.ForAll(TenderVariant.Any(method).ToArbitrary(), variant =>
         {
@@ -46,7 +47,7 @@ public sealed class NextActorTests
                 Assert.True(violation is null, $"{violation} Before {act.Command.GetType().Name} in {variant.Text}");
                 events += ((Decision<TenderEvent>.Accepted)TenderRules.Decide(before, act)).Events.Length;
             }
-        }).CheckSeeded(int.Parse(Environment.GetEnvironmentVariable("TRADING_SEQUENCES") ?? "3", null));
+        }).CheckSeeded(GeneratedCases.Count(3, "TRADING_SEQUENCES"));
 
     [Fact]
     public void Every_state_after_a_random_detour_names_somebody_whose_action_is_accepted() =>
@@ -63,5 +64,5 @@ public sealed class NextActorTests
                 Assert.True(violation is null, $"{violation} After {run.Position} in: {new Sequence(scenario.Name, deviant.Name, moves)}");
                 run.Advance();
             }
-        }).CheckSeeded(int.Parse(Environment.GetEnvironmentVariable("TRADING_SEQUENCES") ?? "60", null));
+        }).CheckSeeded(GeneratedCases.Count(60, "TRADING_SEQUENCES"));
 }

@@ -32,7 +32,7 @@ public sealed class SingleParticipantTests(ITestOutputHelper output)
             Setting("TRADING_RULES", LawInForce.CurrentRules), Setting("TRADING_SEED", 1),
             Setting("TRADING_ARCHIVE_EVERY", 53));
 
-        var sequences = Setting("TRADING_SEQUENCES", 112);
+        var sequences = GeneratedCases.Count(112, "TRADING_SEQUENCES");
         for (var number = 1; number <= sequences; number++)
         {
             search.Run(number, Scenario.Names);

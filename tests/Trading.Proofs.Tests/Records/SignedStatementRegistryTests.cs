@@ -80,6 +80,7 @@ public sealed class SignedStatementRegistryTests
 
     [Theory]
     [MemberData(nameof(Types))]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_statement_with_one_changed_character_is_either_rejected_or_parsed_and_written_back_identically(string type)
     {
         var text = Example(type).ToText();
@@ -97,6 +98,7 @@ public sealed class SignedStatementRegistryTests
 
     [Theory]
     [MemberData(nameof(Types))]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_statement_is_rejected_if_a_field_occurs_too_often_or_too_rarely(string type)
     {
         var shape = RecordRegistry.Find(type)!.Shape with { MaxBytes = int.MaxValue };

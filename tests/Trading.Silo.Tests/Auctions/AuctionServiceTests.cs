@@ -14,6 +14,7 @@ using Trading.Silo.Tests.Journal;
 namespace Trading.Silo.Tests.Auctions;
 
 /// <summary>Tests the auction services on a real node, with events written directly to the journal.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class AuctionServiceTests : IDisposable
 {
     private static readonly DateTimeOffset Now = new(2026, 3, 10, 1, 0, 0, TimeSpan.Zero);

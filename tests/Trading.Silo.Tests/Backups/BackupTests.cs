@@ -387,6 +387,7 @@ public abstract class BackupTests : IDisposable
     }
 }
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SqliteBackupTests() : BackupTests(TestDatabaseKind.Sqlite)
 {
     [Theory]

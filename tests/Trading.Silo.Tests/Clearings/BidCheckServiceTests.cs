@@ -22,6 +22,7 @@ using Trading.Silo.Tests.Journal;
 namespace Trading.Silo.Tests.Clearings;
 
 /// <summary>Tests bid checking on a real node, with a real journal, document store and tender grain.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class BidCheckServiceTests : IDisposable
 {
     private static readonly StreamId Stream = StreamId.Of(TenderGrain.Kind, TestTenderTerms.Id.Value);

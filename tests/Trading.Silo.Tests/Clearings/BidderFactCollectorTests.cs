@@ -24,6 +24,7 @@ using Trading.Silo.Tests.Journal;
 namespace Trading.Silo.Tests.Clearings;
 
 /// <summary>Tests how the platform's own data about bidders becomes collusion indicators in bid checking.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class BidderFactCollectorTests : IDisposable
 {
     private const string OfficeAddress = "203.0.113.7";

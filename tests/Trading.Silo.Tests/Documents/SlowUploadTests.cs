@@ -9,6 +9,7 @@ using Trading.Silo.Tests.Storage;
 namespace Trading.Silo.Tests.Documents;
 
 /// <summary>A chunk that arrives over a slow connection does not block other uploads.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SlowUploadTests : IDisposable
 {
     private const int MaxConcurrentUploads = 100;

@@ -8,6 +8,7 @@ using Trading.Grains.Shell;
 namespace Trading.Silo.Tests.Engines;
 
 /// <summary>Tests Orleans grains running on the real journal.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class OrleansSetupTests : IDisposable
 {
     private static readonly TestParty Auditor = new(1);

@@ -14,6 +14,7 @@ using Trading.Silo.Tests.Engines;
 namespace Trading.Silo.Tests.Exchange;
 
 /// <summary>When a receiver is down or refuses a message, no message is lost and no accepted message is sent again.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class ExchangeOutboxTests : IDisposable
 {
     private static readonly ProjectParticulars Particulars = new("地址", "法人", "资金", "规模", "监督部门", "资格", "联系人", "电话", TakesConsortia: false);

@@ -326,6 +326,7 @@ public abstract class JournalContractTests : IDisposable
     }
 
     [StoreFact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public async Task An_append_times_out_while_another_process_holds_the_write_lock_and_succeeds_later()
     {
         var streamBuilder = new EventStreamBuilder("tender-1");
@@ -392,6 +393,7 @@ public abstract class JournalContractTests : IDisposable
     }
 
     [StoreFact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public async Task A_bulk_append_succeeds_at_the_maximum_event_count_or_text_length_and_throws_above_either()
     {
         var streamBuilder = new EventStreamBuilder("ledger-1");

@@ -16,7 +16,7 @@ public sealed class JournalModelTests
                    from events in Gen.Choose(0, 3)
                    select (stream, kind, events);
         Prop.ForAll(step.ListOf().ToArbitrary(), steps => MatchesModel([.. steps]).GetAwaiter().GetResult())
-            .CheckSeeded();
+            .CheckSeeded(GeneratedCases.Count(100));
     }
 
     private static async Task<bool> MatchesModel((int Stream, int Kind, int Events)[] steps)

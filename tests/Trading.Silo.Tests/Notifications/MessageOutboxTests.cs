@@ -82,6 +82,7 @@ public sealed class MessageOutboxTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public async Task Ten_thousand_followers_are_each_notified_once_and_an_urgent_message_overtakes_them()
     {
         await using var gateway = await MockMessageGateway.Start();

@@ -10,6 +10,7 @@ using Trading.Silo.Tendering.Openings;
 namespace Trading.Silo.Tests.Openings;
 
 /// <summary>Tests the opening verdict and evidence for each way in which a bid's files can fail (sealing.md B.3, steps 0 to 9).</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class BidOpenerTests : IDisposable
 {
     private readonly BidOpenerFixture _fixture = new();

@@ -33,6 +33,7 @@ public sealed class SqlAuditTrailTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public async Task The_count_stops_at_ten_thousand_hits_and_paging_returns_each_row_once()
     {
         var builder = new EventStreamBuilder($"access-{Party}");

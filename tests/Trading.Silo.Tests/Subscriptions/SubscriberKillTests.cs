@@ -9,6 +9,7 @@ using Trading.Silo.Tests.Journal;
 
 namespace Trading.Silo.Tests.Subscriptions;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SubscriberKillTests
 {
     internal const string CommandName = "subscriber-child";

@@ -9,6 +9,7 @@ using Trading.Web.Tests.Manual;
 
 namespace Trading.Web.Tests.Application;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ApplicationLayerTests
 {
     private static readonly Assembly Layer = typeof(CommandPipeline).Assembly;

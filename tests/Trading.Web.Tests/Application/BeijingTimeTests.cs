@@ -2,6 +2,7 @@ using Trading.Application.Platform;
 
 namespace Trading.Web.Tests.Application;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class BeijingTimeTests
 {
     [Theory]

@@ -10,20 +10,20 @@ using Trading.Web.Tests.Support;
 namespace Trading.Web.Tests.Application;
 
 /// <summary>Tests the pipeline's guarantees with tender registration, whose handler queries a read model.</summary>
-public sealed class CommandPipelineTests
+public sealed class CommandPipelineTests(SharedHosts hosts) : IClassFixture<SharedHosts>
 {
     internal static readonly RegisterTender Registration = new(
         "测试项目", new PartyId(CentreHost.Code(1)), null, "works/2026", true, "测试批文",
         [new LotPlan(new LotId("1"), "一标段", new Money(100_000_000))]);
 
-    private const string Key = "T-1";
+    private readonly string _key = $"T-{Guid.NewGuid():N}"[..18];
 
-    private static readonly StreamId TenderStream = StreamId.Of("tender", Key);
+    private StreamId TenderStream => StreamId.Of("tender", _key);
 
     [Fact]
     public async Task A_retried_command_returns_the_stored_outcome_without_running_its_handler_again()
     {
-        await using var host = await UseCaseHost.Start();
+        var host = await Centre();
         var original = await Register(host, Registration);
 
         // Make the read models lag, so that the handler would throw if the retry ran it again.
@@ -40,7 +40,7 @@ public sealed class CommandPipelineTests
     [Fact]
     public async Task A_command_id_reused_with_another_body_is_refused()
     {
-        await using var host = await UseCaseHost.Start();
+        var host = await Centre();
         await Register(host, Registration);
 
         Assert.Equal("CommandIdReused", await UseCaseHost.RefusalOf(Register(host, Registration with { Name = "另一测试项目" })));
@@ -50,7 +50,7 @@ public sealed class CommandPipelineTests
     [Fact]
     public async Task A_command_records_nothing_while_its_read_model_lags_and_can_be_resent_later()
     {
-        await using var host = await UseCaseHost.Start();
+        var host = await Centre();
 
         await host.WhileReadModelsLag(async () =>
         {
@@ -67,7 +67,7 @@ public sealed class CommandPipelineTests
     [Fact]
     public async Task A_handler_overwrites_a_credit_check_sent_by_the_client()
     {
-        await using var host = await UseCaseHost.Start();
+        var host = await Centre();
         var claimed = new CreditAnswer(new PartyId(CentreHost.Code(2)), CentreHost.Start, "client-source", null, []);
 
         var result = await Register(host, Registration with { AgencyCredit = claimed });
@@ -76,10 +76,17 @@ public sealed class CommandPipelineTests
         Assert.DoesNotContain("client-source", Assert.Single(await Recorded(host)).Body, StringComparison.Ordinal);
     }
 
-    /// <summary>Sends a registration, always with the same command id.</summary>
-    private static Task<CommandResult> Register(UseCaseHost host, RegisterTender request) =>
-        host.Send(Key, host.Staff(Role.Reception), request, CommandId.Create("register"));
+    private async Task<UseCaseHost> Centre()
+    {
+        var host = await hosts.Get(() => UseCaseHost.Start());
+        await host.WaitUntilIdle();
+        return host;
+    }
 
-    private static async Task<List<RecordedEvent>> Recorded(UseCaseHost host) =>
+    /// <summary>Sends a registration, always with the same command id.</summary>
+    private Task<CommandResult> Register(UseCaseHost host, RegisterTender request) =>
+        host.Send(_key, host.Staff(Role.Reception), request, CommandId.Create($"register-{_key}"));
+
+    private async Task<List<RecordedEvent>> Recorded(UseCaseHost host) =>
         await host.Services.GetRequiredService<IJournal>().Read(TenderStream).ToListAsync();
 }

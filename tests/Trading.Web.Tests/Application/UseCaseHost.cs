@@ -23,6 +23,8 @@ namespace Trading.Web.Tests.Application;
 /// </summary>
 internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscriptions) : IAsyncDisposable
 {
+    private int _nextUnrelatedParty = 9999;
+
     public IServiceProvider Services => centre.App.Services;
 
     public IGrainFactory GrainFactory => Services.GetRequiredService<IGrainFactory>();
@@ -109,7 +111,7 @@ internal sealed class UseCaseHost(CentreHost centre, HeldSubscriptions subscript
     /// <summary>Pauses all subscriptions, appends an event so that every read model is behind, and runs the steps.</summary>
     public Task WhileReadModelsLag(Func<Task> steps) => subscriptions.RunWhileHeld(centre, name: null, async () =>
     {
-        await NewParty("测试无关公司", 9999, PartyKind.Bidder);
+        await NewParty("测试无关公司", _nextUnrelatedParty--, PartyKind.Bidder);
         await steps();
     });
 

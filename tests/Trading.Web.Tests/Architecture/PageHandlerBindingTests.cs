@@ -4,6 +4,7 @@ using Trading.Web.Exchange;
 
 namespace Trading.Web.Tests.Architecture;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class PageHandlerBindingTests
 {
     /// <summary>Razor Pages stores the page's path in the route value <c>page</c>, which takes precedence over the query string.</summary>

@@ -10,6 +10,7 @@ namespace Trading.Web.Tests.Architecture;
 /// Checks that every parser job's argument and result types can be serialised to and from a worker process. Otherwise
 /// an unsupported type would fail only at run time, when a parsed file first produces a value of that type.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ParserJobTypesTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using Mono.Cecil;
 
 namespace Trading.Web.Tests.Architecture;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class PdfWriterTests
 {
     /// <summary>

@@ -3,6 +3,7 @@ using System.Xml.Linq;
 namespace Trading.Web.Tests.Architecture;
 
 /// <summary>Checks the project files against the references allowed by docs/development/architecture.md.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ProjectReferencesTests
 {
     private static readonly string Root = FindRoot();

@@ -7,6 +7,7 @@ namespace Trading.Web.Tests.Architecture;
 /// Checks dependencies between the web project's areas (docs/development/architecture.md), based on namespaces and partial views.
 /// Files at the root compose all areas and may use any of them.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed partial class WebAreaDependencyTests
 {
     /// <summary>

@@ -5,6 +5,7 @@ using Trading.Web.Auctions;
 
 namespace Trading.Web.Tests.Auctions;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class AuctionSaleTests
 {
     [Theory]

@@ -15,6 +15,7 @@ namespace Trading.Web.Tests.Auctions;
 public sealed class AuctionScenarioTests
 {
     [Fact]
+    [Trait(TestTier.Name, TestTier.Quick)]
     public async Task A_full_auction_with_68_offers_sells_at_9400000_yuan_and_its_archive_passes_verification()
     {
         // Raise the offer rate limit, because the test sends weeks' worth of offers within about a second.

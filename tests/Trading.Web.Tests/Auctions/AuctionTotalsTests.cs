@@ -5,6 +5,7 @@ using Trading.Web.Auctions;
 
 namespace Trading.Web.Tests.Auctions;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class AuctionTotalsTests
 {
     private static readonly DateTimeOffset At = new(2026, 3, 20, 1, 0, 0, TimeSpan.Zero);

@@ -13,6 +13,7 @@ public sealed class CliScenarioTests
     private static readonly string[] Lot = ["--tender", TenderApiScenario.Id.Value, "--lot", TenderApiScenario.Lot.Value];
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Quick)]
     public async Task Bids_are_submitted_opened_and_verified_with_the_CLI()
     {
         var scenario = await TenderApiScenario.Start();

@@ -4,6 +4,7 @@ using Trading.Web.Platform.Resources;
 
 namespace Trading.Web.Tests.Demo;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class BrowserLanguageTests
 {
     [Theory]

@@ -3,6 +3,7 @@ using Trading.Web.Demo;
 
 namespace Trading.Web.Tests.Demo;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class DemoRobotHttpHandlerTests
 {
     private const int MaxRetries = DemoRobotHttpHandler.MaxRetries;

@@ -56,6 +56,7 @@ public sealed class DrawScenarioTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Quick)]
     public async Task A_party_can_verify_the_archive_before_unsealing_and_the_supervisor_can_verify_the_names_after()
     {
         using var scanner = new ExpertNameLeakScanner();

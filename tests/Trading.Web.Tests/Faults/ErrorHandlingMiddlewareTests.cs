@@ -3,11 +3,12 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Trading.Grains.Shell;
 using Trading.Web.Tests.Platform.Components;
+using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Faults;
 
 /// <summary>Any failure returns a short message and retry advice, never a stack trace or an empty response.</summary>
-public sealed class ErrorHandlingMiddlewareTests
+public sealed class ErrorHandlingMiddlewareTests(SharedHosts hosts) : IClassFixture<SharedHosts>
 {
     public static TheoryData<string, int, string, string?> Faults => new()
     {
@@ -23,14 +24,14 @@ public sealed class ErrorHandlingMiddlewareTests
     [MemberData(nameof(Faults))]
     public async Task An_error_returns_problem_details_to_API_clients_and_a_page_to_browsers(string fault, int status, string code, string? retryAfter)
     {
-        await using var host = await PagesHost.StartAsync(routes: app =>
+        var host = await hosts.Get(() => PagesHost.StartAsync(routes: app =>
         {
-            app.MapGet("/api/broken", () => Throw(fault));
-            app.MapGet("/broken", () => Throw(fault));
-        });
+            app.MapGet("/api/broken/{cause}", (string cause) => Throw(cause));
+            app.MapGet("/broken/{cause}", (string cause) => Throw(cause));
+        }));
 
-        using var problem = await host.Client.GetAsync("/api/broken");
-        using var page = await host.Client.GetAsync("/broken?lang=en");
+        using var problem = await host.Client.GetAsync($"/api/broken/{fault}");
+        using var page = await host.Client.GetAsync($"/broken/{fault}?lang=en");
         var html = await page.Content.ReadAsStringAsync();
 
         Assert.Equal((status, status), ((int)problem.StatusCode, (int)page.StatusCode));

@@ -8,6 +8,7 @@ namespace Trading.Web.Tests.Manual;
 /// Checks the manual's clause-by-clause compliance tables (conformity.md and conformity-mlps.md) against the code.
 /// <see cref="LinksTests"/> checks their links to other pages.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed partial class ConformityTableTests
 {
     private const string Covered = "已覆盖";

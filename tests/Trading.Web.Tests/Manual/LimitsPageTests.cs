@@ -9,6 +9,7 @@ using Trading.Silo;
 namespace Trading.Web.Tests.Manual;
 
 /// <summary>Checks that docs/reference/limits.md has the values in the code.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class LimitsPageTests
 {
     private const string Head = """

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace Trading.Web.Tests.Manual;
 
 /// <summary>Checks the links between Markdown pages, and the pages that the code cites.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed partial class LinksTests
 {
     private static readonly string[] Files =

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Trading.Web.Tests.Manual;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ProxySampleTests
 {
     [Fact]

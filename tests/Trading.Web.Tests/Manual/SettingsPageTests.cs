@@ -5,6 +5,7 @@ using Trading.Web.Platform.Resources;
 namespace Trading.Web.Tests.Manual;
 
 /// <summary>Generates docs/reference/settings.md: each setting's default, its label on the administrator's page and its doc comment.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class SettingsPageTests
 {
     private const string Head = """

@@ -11,6 +11,7 @@ using Trading.Grains.Tenders;
 namespace Trading.Web.Tests.Manual;
 
 /// <summary>Generates docs/reference/stages.md: each stage's JSON name and doc comment.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class StagesPageTests
 {
     private const string Head = """

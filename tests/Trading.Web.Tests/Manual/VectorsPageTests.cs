@@ -12,6 +12,7 @@ using Trading.Proofs.Sealing;
 namespace Trading.Web.Tests.Manual;
 
 /// <summary>Generates docs/integration/vectors.json from fixed keys and secrets, for third-party clients.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class VectorsPageTests
 {
     private const string Tender = "TEST-0002";

@@ -8,6 +8,7 @@ using Trading.Web.Portal;
 namespace Trading.Web.Tests.Portal;
 
 /// <summary>The user guides, as the help page renders them.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class GuidesTests
 {
     private const string Head = "# Guide\n\nIntroduction.\n\n<!-- /help#one -->\n## One\n\n";

@@ -6,6 +6,7 @@ using Trading.Web.Platform.Components;
 
 namespace Trading.Web.Tests.Portal;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class PortalFilterTests
 {
     private static readonly DateTimeOffset Now = new(2026, 3, 2, 4, 0, 0, TimeSpan.Zero);

@@ -2,6 +2,7 @@ using Trading.Web.Records;
 
 namespace Trading.Web.Tests.Records;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ArchiveCheckGroupsTests
 {
     [Fact]

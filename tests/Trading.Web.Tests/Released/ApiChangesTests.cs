@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 namespace Trading.Web.Tests.Released;
 
 /// <summary>Compares the current OpenAPI description with those of earlier releases.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ApiChangesTests
 {
     private const string Head = """

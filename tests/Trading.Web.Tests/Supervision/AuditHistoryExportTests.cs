@@ -6,6 +6,7 @@ using Trading.Web.Supervision.Audit;
 
 namespace Trading.Web.Tests.Supervision;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class AuditHistoryExportTests
 {
     [Theory]

@@ -4,6 +4,7 @@ using Trading.Web.Supervision.Audit;
 
 namespace Trading.Web.Tests.Supervision;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class AuditLabelsTests
 {
     [Theory]

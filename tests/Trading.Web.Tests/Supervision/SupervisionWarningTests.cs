@@ -15,6 +15,7 @@ using Trading.Web.Tests.Platform.Rooms;
 namespace Trading.Web.Tests.Supervision;
 
 /// <summary>Tests every supervision warning rule on both sides of its thresholds.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class SupervisionWarningTests
 {
     private static readonly DateTimeOffset Deadline = ScriptedTenderEvents.Deadline;

@@ -69,6 +69,7 @@ public sealed class ProvisionalDaysTests
     [InlineData(RollPolicy.None)]
     [InlineData(RollPolicy.Holiday)]
     [InlineData(RollPolicy.RestDay)]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_deadline_under_the_real_holiday_schedule_lies_within_the_range_estimated_before_that_schedule_was_published(RollPolicy roll)
     {
         var (uncertain, all) = (0, 0);

@@ -5,6 +5,7 @@ using Trading.Grains.Tests.Tenders.Support;
 
 namespace Trading.Grains.Tests.Outages;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class LostPeriodTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset Start = TestTenderTerms.Deadline.AddMinutes(-30);

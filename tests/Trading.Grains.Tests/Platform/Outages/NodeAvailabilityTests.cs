@@ -8,6 +8,7 @@ using Trading.Silo.Clocks;
 
 namespace Trading.Grains.Tests.Outages;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class NodeAvailabilityTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset Start = TestTenderTerms.Deadline.AddMinutes(-10);

@@ -6,6 +6,7 @@ using Trading.Grains.Tests.Tenders.Support;
 
 namespace Trading.Grains.Tests.Outages;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class OutageGateTests : IAsyncLifetime
 {
     private readonly FaultInjectionNode _node = new(TestTenderTerms.Deadline.AddSeconds(-1));

@@ -4,6 +4,7 @@ using Trading.Grains.Tests.Support;
 
 namespace Trading.Grains.Tests.Shell;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class DecidingGrainTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset Noon = new(2026, 3, 2, 4, 0, 0, TimeSpan.Zero);

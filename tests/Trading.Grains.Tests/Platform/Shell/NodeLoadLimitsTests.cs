@@ -8,6 +8,7 @@ namespace Trading.Grains.Tests.Shell;
 /// <summary>
 /// Tests that a node immediately rejects grain calls beyond its load limits, while calls within the limits proceed.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class NodeLoadLimitsTests : IAsyncLifetime
 {
     private static readonly Actor Sender = new(PartyId.Create("91350100M000100Y43"), default, Role.Bidder);

@@ -9,6 +9,7 @@ namespace Trading.Grains.Tests.Shell;
 /// <summary>
 /// A grain with a long stream activates from its latest snapshot, or from the journal if the snapshot is unusable.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SnapshotTests
 {
     private const int CommandCount = 700;

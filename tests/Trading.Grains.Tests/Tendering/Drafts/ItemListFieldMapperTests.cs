@@ -83,6 +83,7 @@ public sealed class ItemListFieldMapperTests
     [Theory]
     [InlineData(100, true)]
     [InlineData(4_000, false)]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Two_hundred_lots_can_be_submitted_unless_their_terms_are_too_large_to_publish(int characters, bool isComplete)
     {
         var draft = DraftOf(Goods, ("items", $"甲|1|台|{new string('优', characters)}\n乙|1|台|{new string('良', characters)}"));

@@ -75,6 +75,7 @@ public sealed class ScoringFieldMapperTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_draft_allows_at_most_200_lots_and_128_fields_in_a_bid_summary_form()
     {
         var draft = DraftFixture.Filled.State;

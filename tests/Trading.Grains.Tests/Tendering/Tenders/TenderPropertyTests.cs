@@ -37,7 +37,7 @@ public sealed class TenderPropertyTests
             {
                 var state = indices.Select(index => events[index]).Aggregate(Tender.Initial(TestTenderTerms.Id.Value), Tender.Evolve);
                 return TenderViews.Of(state) is not null == (state.Registration is not null);
-            }).CheckSeeded(500);
+            }).CheckSeeded(GeneratedCases.Count(500));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Trading.Web.Onsite.Assist;
 
 namespace Trading.Web.Tests.Onsite.Assist;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ModelAddressTests
 {
     [Theory]

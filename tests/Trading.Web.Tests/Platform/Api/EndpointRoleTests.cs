@@ -55,6 +55,7 @@ public sealed partial class EndpointRoleTests(SharedCentreFixture centre) : ICla
 
     /// <summary>Adds a new endpoint's row for review. It never rewrites the roles of a listed endpoint.</summary>
     [Fact]
+    [Trait(TestTier.Name, TestTier.Quick)]
     public void The_endpoints_match_the_expected_list()
     {
         var added = ApiEndpointCatalog.All.Where(endpoint => !Expected.ContainsKey(endpoint.Name))
@@ -70,10 +71,12 @@ public sealed partial class EndpointRoleTests(SharedCentreFixture centre) : ICla
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Quick)]
     public void The_irreversible_commands_match_the_expected_list() =>
         Assert.Equal(IrreversibleCommands, ApiEndpointCatalog.All.Where(e => e.IsFinal).Select(e => e.Name).Order(StringComparer.Ordinal));
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Quick)]
     public void Every_tender_command_has_an_endpoint_or_is_system_only() =>
         Assert.Equal(
             GrainJson.MembersOf(typeof(TenderCommand)).Select(GrainJson.NameOf).Order(StringComparer.Ordinal),

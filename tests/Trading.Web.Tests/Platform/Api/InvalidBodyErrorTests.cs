@@ -8,6 +8,7 @@ using Trading.Web.Platform.Api;
 namespace Trading.Web.Tests.Platform.Api;
 
 /// <summary>The refusal of an invalid body gives the error location, the missing members and the expected value.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class InvalidBodyErrorTests
 {
     private const string ValidBody = """{"lot":"1","price":5,"role":"bidder","parts":[{"type":"paper","name":"a","day":"2026-11-20"}],"marks":{"a b":1}}""";

@@ -9,6 +9,7 @@ using Trading.Web.Platform.OpenApi;
 
 namespace Trading.Web.Tests.Platform.Api;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class RefusalAdviceTests
 {
     [Fact]

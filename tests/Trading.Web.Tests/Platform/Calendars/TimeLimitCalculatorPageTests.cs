@@ -1,11 +1,12 @@
 using System.Net;
 using AngleSharp.Html.Parser;
 using Trading.Web.Tests.Platform.Components;
+using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Platform.Calendars;
 
 /// <summary>The statutory time limit calculator (法定时限推算): a GET form that needs no JavaScript.</summary>
-public sealed class TimeLimitCalculatorPageTests
+public sealed class TimeLimitCalculatorPageTests(SharedHosts hosts) : IClassFixture<SharedHosts>
 {
     [Fact]
     public async Task The_result_shows_the_date_the_article_and_the_excluded_days()
@@ -56,9 +57,9 @@ public sealed class TimeLimitCalculatorPageTests
         Assert.Contains(sentence, page.QuerySelector("#answer[role=alert]")!.TextContent, StringComparison.Ordinal);
     }
 
-    private static async Task<(AngleSharp.Html.Dom.IHtmlDocument Page, HttpStatusCode Status)> Get(string address)
+    private async Task<(AngleSharp.Html.Dom.IHtmlDocument Page, HttpStatusCode Status)> Get(string address)
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await hosts.Get(() => PagesHost.StartAsync());
         using var answer = await host.Client.GetAsync(address);
         return (new HtmlParser().ParseDocument(await answer.Content.ReadAsStringAsync()), answer.StatusCode);
     }

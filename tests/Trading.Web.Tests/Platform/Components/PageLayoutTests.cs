@@ -4,17 +4,19 @@ using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Proofs.Primitives;
 using Trading.Web.Platform.Components;
+using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Platform.Components;
 
-public sealed partial class PageLayoutTests
+[Trait(TestTier.Name, TestTier.Quick)]
+public sealed partial class PageLayoutTests(SharedHosts hosts) : IClassFixture<SharedHosts>
 {
     [Theory]
     [InlineData("/check")]
     [InlineData("/help")]
     public async Task Pages_have_no_inline_code_and_a_content_security_policy_that_forbids_it(string path)
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await Pages();
 
         using var answer = await host.Client.GetAsync(path);
         var html = await answer.Content.ReadAsStringAsync();
@@ -40,7 +42,7 @@ public sealed partial class PageLayoutTests
     [Fact]
     public async Task Every_bundled_script_and_stylesheet_matches_the_integrity_hash_in_its_HTML_tag()
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await Pages();
         var html = await host.Client.GetStringAsync("/check");
         var tags = BundleTag().Matches(html);
 
@@ -56,7 +58,7 @@ public sealed partial class PageLayoutTests
     [Fact]
     public async Task The_bundle_is_sent_as_brotli_only_to_clients_that_accept_it()
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await Pages();
         var html = await host.Client.GetStringAsync("/check");
         var path = BundleTag().Match(html).Groups["path"].Value;
 
@@ -74,7 +76,7 @@ public sealed partial class PageLayoutTests
     [Fact]
     public async Task Chinese_is_the_default_and_a_chosen_language_is_remembered()
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await Pages();
 
         var first = await host.Client.GetStringAsync("/help");
         using var asked = await host.Client.GetAsync("/help?lang=en");
@@ -90,7 +92,7 @@ public sealed partial class PageLayoutTests
     [Fact]
     public async Task QR_codes_are_served_only_for_valid_digests()
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await Pages();
         var digest = Digest.OfUtf8("a sealed file");
 
         var svg = await host.Client.GetStringAsync($"/qr/{digest}.svg");
@@ -105,7 +107,7 @@ public sealed partial class PageLayoutTests
     [InlineData("<script>alert(1)</script>")]
     public async Task A_malformed_digest_shows_an_error_and_is_not_echoed(string digest)
     {
-        await using var host = await PagesHost.StartAsync();
+        var host = await Pages();
 
         var html = await host.Client.GetStringAsync($"/check?digest={Uri.EscapeDataString(digest)}");
 
@@ -113,6 +115,8 @@ public sealed partial class PageLayoutTests
         Assert.DoesNotContain($">{digest}", html, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>", html, StringComparison.Ordinal);
     }
+
+    private Task<PagesHost> Pages() => hosts.Get(() => PagesHost.StartAsync());
 
     [GeneratedRegex("\\son[a-z]+\\s*=", RegexOptions.IgnoreCase)]
     private static partial Regex InlineHandler();

@@ -5,6 +5,7 @@ using Trading.Web.Platform.Resources;
 
 namespace Trading.Web.Tests.Platform.Components;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed partial class PageLocalizerTests
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace Trading.Web.Tests.Platform.Components;
 /// Checks the server's parsing of user input against vectors/typed.json. The page scripts are tested with the same
 /// file, so that server and browser parse identically.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class UserInputParserTests
 {
     [Theory]

@@ -8,6 +8,7 @@ using TestClock = Trading.Silo.Tests.TestClock;
 namespace Trading.Web.Tests.Platform.LivePages;
 
 /// <summary>Tests how often a live page connection sends updates, using a manual clock.</summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class LiveConnectionTests
 {
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(1);

@@ -14,6 +14,7 @@ namespace Trading.Web.Tests.Platform.OpenApi;
 /// <summary>
 /// Tests that the OpenAPI validation, which runs on the HTTP traffic of all tests, detects violations.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class OpenApiValidatorTests
 {
     private const string Upload = "/api/uploads/{upload}/complete";

@@ -3,6 +3,7 @@ using Trading.Web.Tests.Manual;
 
 namespace Trading.Web.Tests.Platform.OpenApi;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class RequestTypesTests
 {
     private static readonly string Folder = Path.Combine(GeneratedManualPage.Root, "src", "Trading.Web", "Client", "api");

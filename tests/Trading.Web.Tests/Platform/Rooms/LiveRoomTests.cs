@@ -7,6 +7,7 @@ using Trading.Web.Platform.Rooms;
 
 namespace Trading.Web.Tests.Platform.Rooms;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class LiveRoomTests
 {
     [Fact]

@@ -4,10 +4,11 @@ using System.Net.ServerSentEvents;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Trading.Silo.Tests;
+using SharedHosts = Trading.Web.Tests.Support.SharedHosts;
 
 namespace Trading.Web.Tests.Platform.Rooms;
 
-public sealed partial class RoomTests
+public sealed partial class RoomTests(SharedHosts hosts) : IClassFixture<SharedHosts>
 {
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(60);
 
@@ -154,8 +155,7 @@ public sealed partial class RoomTests
     [InlineData("/tenders/E4403000001000123/lots/E4403000001000123001/scores")]
     public async Task An_unknown_resource_returns_404(string path)
     {
-        await using var host = await LiveRoomTestHost.StartAsync(new TestClock(ScriptedTenderEvents.Deadline));
-        await host.Centre.Append(ScriptedTenderEvents.Notice());
+        var host = await hosts.Get(() => StartWithNotice(ScriptedTenderEvents.Deadline));
 
         using var answer = await host.Client.GetAsync(path);
 
@@ -230,8 +230,7 @@ public sealed partial class RoomTests
     [InlineData("?state=Awarded", 0)]
     public async Task The_public_tender_list_can_be_filtered_by_keywords_kind_and_state(string query, int found)
     {
-        await using var host = await LiveRoomTestHost.StartAsync(new TestClock(ScriptedTenderEvents.Deadline.AddDays(-2)));
-        await host.Centre.Append(ScriptedTenderEvents.Notice());
+        var host = await hosts.Get(() => StartWithNotice(ScriptedTenderEvents.Deadline.AddDays(-2)));
         await host.WaitForCatchUp();
 
         var html = await host.Client.GetStringAsync("/" + query);
@@ -239,6 +238,13 @@ public sealed partial class RoomTests
         // Check only the table, because the page also lists openings regardless of the search.
         var list = Regex.Match(html, "<tbody>.*?</tbody>", RegexOptions.Singleline).Value;
         Assert.Equal(found, Regex.Count(list, $"href=\"/tenders/{ScriptedTenderEvents.Tender}\""));
+    }
+
+    private static async Task<LiveRoomTestHost> StartWithNotice(DateTimeOffset now)
+    {
+        var host = await LiveRoomTestHost.StartAsync(new TestClock(now));
+        await host.Centre.Append(ScriptedTenderEvents.Notice());
+        return host;
     }
 
     private static JsonElement Opening(JsonElement frame) =>

@@ -4,6 +4,7 @@ using Trading.Web.Tendering.Clearings;
 
 namespace Trading.Web.Tests.Tendering.Clearings;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class PriceRatioPlotTests
 {
     [Theory]

@@ -9,6 +9,7 @@ using Trading.Web.Tendering.Scans;
 
 namespace Trading.Web.Tests.Tendering.Scans;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class ScanQueueTests
 {
     private static readonly ScanOutcome Read = new(TimeSpan.FromSeconds(2), []);

@@ -2,6 +2,7 @@ using Trading.Evaluation.Papers;
 
 namespace Trading.Web.Tests.Tendering.Viewer;
 
+[Trait(TestTier.Name, TestTier.Quick)]
 public sealed class CriterionSearchTests
 {
     private const string Body = "本章说明具体做法，并明确责任。";
