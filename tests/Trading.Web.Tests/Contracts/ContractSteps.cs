@@ -1,6 +1,5 @@
 using Trading.Grains.Documents;
 using Trading.Grains.Tenders;
-using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
 
 namespace Trading.Web.Tests.Contracts;
