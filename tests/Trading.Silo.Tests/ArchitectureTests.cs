@@ -95,7 +95,7 @@ public sealed class ArchitectureTests
             "BriefOutageTracker",
 
             // The following classes use a delay only to back off before a retry.
-            "Subscription", "OutboxDispatcher", "ChannelDispatcher", "ExchangeMessageSender", "TenderFeedScanner", "PostgresListener", "SqliteFile",
+            "Subscription", "OutboxDispatcher", "ChannelDispatcher", "ExchangeMessageSender", "PostgresListener", "SqliteFile",
             "DatabaseRetryPolicy",
 
             // The following classes use a single delay to batch a burst of changes.

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using Trading.Grains.Rounds;
+using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Auctions;
 
 public sealed class AuctionGrain(GrainServices services)
-    : DecidingGrain<Auction, AuctionCommand, AuctionEvent, AuctionRules>(services, Kind), IAuctionGrain
+    : DecidingGrain<Auction, AuctionCommand, AuctionEvent, AuctionRules>(services, Kind), IAuctionGrain,
+        IAutomaticStepsGrain
 {
     public const string Kind = "auction";
 
@@ -15,6 +17,24 @@ public sealed class AuctionGrain(GrainServices services)
     private DateTimeOffset Now => Services.Time.GetUtcNow();
 
     public Task<AuctionRoom?> View() => Task.FromResult(AuctionRoom.Of(State with { Law = Law }, Now));
+
+    Task<DateTimeOffset?> IAutomaticStepsGrain.NextStepDue()
+    {
+        if (State is not { Result: null, Stop: null, Moments: { } moments })
+        {
+            return Task.FromResult<DateTimeOffset?>(null);
+        }
+
+        var hasBothShares = State.Sealed.Halves.Count == AuctionKeyShareHolders.Roles.Length;
+        if (hasBothShares && State.StageAt(Now) == AuctionStage.Reserve)
+        {
+            return Task.FromResult<DateTimeOffset?>(State.Sealed.Halves.Values.Max(one => one.At));
+        }
+
+        // Depending on its offers, an auction can end with any of its phases.
+        DateTimeOffset[] ends = [moments.Asking, moments.Bidding, moments.End, State.GoesOnAt ?? moments.End];
+        return Task.FromResult(EarliestDue(ends.Select(end => (end, (AuctionCommand)new CloseAuction()))));
+    }
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(AuctionOutageRules.Deadlines(State).Any(at => at > since && at <= until));

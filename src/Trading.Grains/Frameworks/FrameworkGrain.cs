@@ -1,4 +1,5 @@
 using Trading.Grains.Outages;
+using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Frameworks;
@@ -10,7 +11,9 @@ namespace Trading.Grains.Frameworks;
 public interface IFrameworkGrain : IDecidingGrain<FrameworkCommand>, ITimedGrain;
 
 public sealed class FrameworkGrain(GrainServices services)
-    : DecidingGrain<Framework, FrameworkCommand, FrameworkEvent, FrameworkRules>(services, Kind), IFrameworkGrain, IPausableGrain
+    : DecidingGrain<Framework, FrameworkCommand, FrameworkEvent, FrameworkRules>(services, Kind), IFrameworkGrain,
+        IPausableGrain,
+        IAutomaticStepsGrain
 {
     public const string Kind = "framework";
 
@@ -20,6 +23,9 @@ public sealed class FrameworkGrain(GrainServices services)
                 Kind, State.Id.Value, State.Terms.Name, State.Begun!.Centre,
                 [.. State.Open.Values.SelectMany(one => one.Round?.Invited ?? []).Select(one => one.Supplier)], pause, resumesAt)
             : null);
+
+    Task<DateTimeOffset?> IAutomaticStepsGrain.NextStepDue() =>
+        Task.FromResult(EarliestDue(FrameworkStep.Of(State).Select(step => (step.Due, step.Command))));
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(InterruptFramework.Deadlines(State).Any(at => at > since && at <= until));

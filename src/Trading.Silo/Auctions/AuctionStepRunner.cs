@@ -2,6 +2,7 @@ using System.Globalization;
 using Trading.Grains.Auctions;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
+using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Auctions;
 
@@ -52,7 +53,7 @@ internal sealed class AuctionStepRunner(IGrainFactory grains, ICommandSequencer 
         using var ticket = sequencer.IssueTicket(StreamOf(id));
 
         // The result is ignored: the grain simply refuses a step that is already done.
-        await grains.GetGrain<IAuctionGrain>(id.Value).Send(ticket, CommandId.Create(name), Actor.Platform, command);
+        await grains.GetGrain<IAuctionGrain>(id.Value).SendStep(ticket, name, command);
     }
 
     private static string StreamOf(AuctionId id) => StreamId.Of(AuctionGrain.Kind, id.Value).Value;

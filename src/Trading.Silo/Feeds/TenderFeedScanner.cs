@@ -13,9 +13,6 @@ namespace Trading.Silo.Feeds;
 /// </summary>
 internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
 {
-    /// <summary>The maximum number of polls of a grain whose view lags behind the journal.</summary>
-    private const int MaxPolls = 200;
-
     public static string NameOf(FeedUser reader, string tender) => $"{ReaderFeedTable.NameOf(reader)}\ntender\n{tender}";
 
     public static string RolesOf(FeedUser reader) =>
@@ -31,7 +28,8 @@ internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
     {
         var (tender, party, roles) = (index.Tender(id)!, index.Of(reader.Party), RolesOf(reader));
         var version = tender.Last.Latest(party.Parts.GetValueOrDefault(id)).Version;
-        var status = await WaitForStatus(reader, id, version, cancellation);
+        CurrentReads.Require();
+        var status = await grains.GetGrain<ITenderGrain>(id).StandingOf(reader.Roles).WaitAsync(cancellation);
         var isFollowed = party.Subscriptions.Follows(new TenderId(id));
         if (!isFollowed && !status.TakesPart)
         {
@@ -90,22 +88,6 @@ internal sealed class TenderFeedScanner(IJournal journal, IGrainFactory grains)
             },
             items,
             hasChanged);
-    }
-
-    /// <summary>Polls the grain until it reaches a version, because its view can briefly lag behind the journal.</summary>
-    private async Task<TenderParticipantStatus> WaitForStatus(FeedUser reader, string id, long version, CancellationToken cancellation)
-    {
-        for (var polls = 0; polls < MaxPolls; polls++)
-        {
-            if (await grains.GetGrain<ITenderGrain>(id).StandingOf(reader.Roles).WaitAsync(cancellation) is var status && status.Version >= version)
-            {
-                return status;
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(10), cancellation);
-        }
-
-        throw new FeedRefusedException(FeedRefusal.FeedNotReady);
     }
 }
 

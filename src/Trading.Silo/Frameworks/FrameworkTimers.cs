@@ -1,6 +1,5 @@
 using Trading.Grains.Frameworks;
 using Trading.Grains.Journal;
-using Trading.Grains.Law;
 using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 using Trading.Silo.Schedules;
@@ -33,7 +32,7 @@ internal sealed class FrameworkTimers(
         }
 
         var stream = StreamId.Of(Kind, key).Value;
-        foreach (var (due, id, command) in Steps(framework))
+        foreach (var (due, id, command) in FrameworkStep.Of(framework))
         {
             if (due > time.GetUtcNow())
             {
@@ -44,16 +43,7 @@ internal sealed class FrameworkTimers(
             // Wait until all offers received before the deadline have been processed, however long they are queued.
             await sequencer.WaitForOutstanding(stream, due, cancellation);
             using var ticket = sequencer.IssueTicket(stream);
-            await grains.GetGrain<IFrameworkGrain>(key).Send(ticket, CommandId.Create(id), Actor.Platform, command);
+            await grains.GetGrain<IFrameworkGrain>(key).SendStep(ticket, id, command);
         }
     }
-
-    private static IEnumerable<Step> Steps(Framework framework) => framework.Stop is { } stop
-        ? [new(BeijingDay.StartOf(stop.Until.AddDays(1)), $"resume-{framework.Stops.Length}", new ResumeFramework())]
-        : from callOff in framework.Open.Values
-          where callOff is { Award: null, Round: not null }
-          orderby callOff.Round!.Until, callOff.Number
-          select new Step(callOff.Round!.Until, $"close-{callOff.Number}", new CloseSecondRound(callOff.Number));
-
-    private sealed record Step(DateTimeOffset Due, string Id, FrameworkCommand Command);
 }

@@ -4,9 +4,8 @@ using Trading.Grains.Tenders;
 namespace Trading.Silo.Journal;
 
 /// <summary>
-/// Rebuilds a grain's state by replaying its event stream. Background jobs use it instead of calling the grain, whose
-/// view may not yet include the event that queued the job. It also avoids activating the grains of finished tenders and
-/// other closed cases.
+/// Rebuilds a grain's state by replaying its event stream. Background jobs use it instead of calling the grain, to
+/// avoid activating the grains of finished tenders and other closed cases.
 /// </summary>
 internal static class StreamReplay
 {

@@ -5,6 +5,7 @@ using Trading.Proofs.Primitives;
 using Trading.Silo.Clocks;
 using Trading.Silo.Journal;
 using Trading.Silo.Outboxes;
+using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
@@ -38,7 +39,9 @@ public static class OutageSetup
         .AddSubscriber<RunningProcedureIndex>()
         .AddSubscriber<PausedProcedureIndex>()
         .AddSingleton<IPausedProcedures>(node => node.GetRequiredService<PausedProcedureIndex>())
-        .AddSubscriber<OutageWorkflow>();
+        .AddSubscriber<OutageWorkflow>()
+        .AddSingleton<OverdueStepMonitor>()
+        .AddHostedService(node => node.GetRequiredService<OverdueStepMonitor>());
 
     /// <summary>Counts it as an outage when the centre cannot be reached at its public address.</summary>
     /// <exception cref="InvalidDataException">The origin is not an HTTP or HTTPS address.</exception>

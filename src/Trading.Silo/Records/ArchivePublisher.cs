@@ -96,8 +96,8 @@ internal sealed partial class ArchivePublisher : JournalSubscriber
     }
 
     /// <summary>
-    /// Returns whether all lots of a tender have reached the <c>RecordClosed</c> stage. Reads the journal, because the
-    /// grain's view may lag.
+    /// Returns whether all lots of a tender have reached the <c>RecordClosed</c> stage. Reads the journal, so that
+    /// the grain is not activated.
     /// </summary>
     private async Task<bool> IsClosed(TenderId tender, CancellationToken cancellation) =>
         (await Journal.ReplayTender(tender.Value, cancellation)).LotsInOrder.All(lot => lot.Stage == LotStage.RecordClosed);

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Trading.Grains.Shell;
 using Trading.Silo.Storage;
 using Trading.Silo.Subscriptions;
 
@@ -52,6 +53,7 @@ public sealed class JobScheduler
     /// <param name="debounce">The delay between a trigger and the run, in which further signals are merged.</param>
     internal async Task Run(string name, Func<JobRun, Task> work, CancellationToken cancellation, TimeSpan debounce = default)
     {
+        CurrentReads.Require();
         var retryRequested = new AsyncSignal();
         var retries = _failing.Track(name, _log, _ => retryRequested.Notify());
         try

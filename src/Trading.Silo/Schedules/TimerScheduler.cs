@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Trading.Grains.Journal;
 using Trading.Grains.Schedules;
+using Trading.Grains.Shell;
 using Trading.Silo.Clocks;
 using Trading.Silo.Outages;
 using Trading.Silo.Subscriptions;
@@ -220,6 +221,8 @@ internal sealed class TimerScheduler : JournalSubscriber, ITimerScheduler
     /// <summary>Runs a timer's handler. Returns the delay before the next attempt, or null after a success.</summary>
     private async Task<TimeSpan?> TryRunHandler(TimersOfGrain subject, Func<Task> onSuccess, CancellationToken cancellation)
     {
+        // Quartz starts this call, so it may not inherit the subscription's context.
+        CurrentReads.Require();
         try
         {
             cancellation.ThrowIfCancellationRequested();

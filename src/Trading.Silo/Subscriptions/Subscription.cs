@@ -186,6 +186,7 @@ public abstract partial class Subscription : BackgroundService, ISubscribedReadM
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        CurrentReads.Require();
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         await Task.WhenAll(Workers.Select(work => Run(work, _caughtUp.Task)).Append(Run(Follow, Task.CompletedTask)));
 

@@ -32,7 +32,8 @@ public sealed class FrameworkRulesTests
     private static readonly Story Direct = Signed(CallOffWay.Direct);
     private static readonly Story ByRotation = Signed(CallOffWay.Rotation);
     private static readonly Story Rounds = Signed(CallOffWay.SecondRound);
-    private static readonly Story Round = Rounds.When(ByPurchaser(new OpenSecondRound(TenPrinters, Yuan(1), RoundEnd)));
+    internal static readonly Story Round =
+        Rounds.When(ByPurchaser(new OpenSecondRound(TenPrinters, Yuan(1), RoundEnd)));
     private static readonly Story Awarded = Direct.When(ByPurchaser(new PlaceCallOff(TenPrinters, A.Party)));
     private static readonly Story Joined = Opened().Enter(A);
     private static readonly StopFramework Stop = new("测财监 1 号", "处理投诉");

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Trading.Grains.Journal;
 using Trading.Grains.Schedules;
+using Trading.Grains.Shell;
 using Trading.Silo.AtRest;
 using Trading.Silo.Journal;
 using Trading.Silo.Schedules;
@@ -23,6 +24,7 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
     private readonly SqlJournal _journal;
     private readonly SubscriptionRuntime _runtime;
     private TimerScheduler _timers = null!;
+    private FakeTimerPlan _plan = null!;
 
     public TimerSchedulerTests()
     {
@@ -33,7 +35,8 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _timers = new TimerScheduler(_runtime, [new FakeTimerPlan(_clock.GetUtcNow())], [_handler], _clock, Options);
+        _plan = new FakeTimerPlan(_clock.GetUtcNow());
+        _timers = new TimerScheduler(_runtime, [_plan], [_handler], _clock, Options);
         await _timers.StartAsync(default);
         await _timers.CatchUp();
     }
@@ -62,6 +65,15 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
     {
         await _timers.ScheduleAt("tender", "A", "deadline", _clock.GetUtcNow().AddDays(-1));
         Assert.Equal("A", await _handler.Next());
+    }
+
+    [Fact]
+    public async Task Event_and_timer_handlers_require_current_reads_from_grains()
+    {
+        await Append("set A");
+        await _handler.Next();
+
+        Assert.Equal((true, true), (_plan.HasCurrentReads, _handler.HasCurrentReads));
     }
 
     [Fact]
@@ -177,13 +189,16 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
 
         public IEnumerable<Type> EventTypes => [];
 
-        public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
-        [
-            new("tender", @event.Body.Trim('"'), "due", @event.Type is "set" or "open" ? at : null)
+        public bool HasCurrentReads { get; private set; }
+
+        public IEnumerable<PlannedTimer> Of(RecordedEvent @event)
+        {
+            HasCurrentReads = CurrentReads.AreRequired;
+            yield return new("tender", @event.Body.Trim('"'), "due", @event.Type is "set" or "open" ? at : null)
             {
                 IsOpenWork = @event.Type is "open" or "close",
-            },
-        ];
+            };
+        }
     }
 
     private sealed class RecordingTimerHandler(string kind) : ITimerHandler
@@ -194,6 +209,8 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
         public string Kind => kind;
 
         public int Failures { get; set; }
+
+        public bool HasCurrentReads { get; private set; }
 
         /// <summary>The task that a successful call returns.</summary>
         public Task Completion { get; set; } = Task.CompletedTask;
@@ -210,6 +227,7 @@ public sealed class TimerSchedulerTests : IAsyncLifetime
                 throw new InvalidOperationException("The grain is busy.");
             }
 
+            HasCurrentReads = CurrentReads.AreRequired;
             Interlocked.Increment(ref _count);
             _firedKeys.Writer.TryWrite(key);
             return Completion;

@@ -49,8 +49,6 @@ public sealed class SeatPresenceMonitor(
 
     public async Task OnTimer(string key, CancellationToken cancellation = default)
     {
-        // Rebuild the entry control state from the journal, because the grain's view may not yet include the event that
-        // set this timer.
         var entries = EntryControlRules.Initial(key);
         await foreach (var recorded in journal.Read(StreamId.Of(Kind, key), cancellation: cancellation))
         {

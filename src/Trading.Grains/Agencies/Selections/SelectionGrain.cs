@@ -1,10 +1,14 @@
+using Trading.Grains.Law;
 using Trading.Grains.Outages;
+using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Selections;
 
 public sealed class SelectionGrain(GrainServices services)
-    : DecidingGrain<Selection, SelectionCommand, SelectionEvent, SelectionRules>(services, Kind), ISelectionGrain, IPausableGrain
+    : DecidingGrain<Selection, SelectionCommand, SelectionEvent, SelectionRules>(services, Kind), ISelectionGrain,
+        IPausableGrain,
+        IAutomaticStepsGrain
 {
     public const string Kind = "selection";
 
@@ -16,6 +20,15 @@ public sealed class SelectionGrain(GrainServices services)
                 Kind, State.Id.Value, State.Terms!.Name, State.Published!.Centre,
                 [State.Published.By.Party, .. State.Entries.Values.Select(one => one.Party)], pause, resumesAt)
             : null);
+
+    Task<DateTimeOffset?> IAutomaticStepsGrain.NextStepDue() => Task.FromResult(State switch
+    {
+        { Holds.IsEmpty: false } => null,
+        { Stage: SelectionStage.Entering } => State.Deadline,
+        { Stage: SelectionStage.Rating } =>
+            AgencyMarketRulePack.Current.Due("rating", State.Reported!.At, Law.Calendar).NotBefore,
+        _ => null,
+    });
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(SelectionInterrupted.Deadlines(State).Any(at => at > since && at <= until));

@@ -1,11 +1,13 @@
 using Trading.Grains.Outages;
 using Trading.Grains.Rounds;
+using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Draws;
 
 public sealed class DrawGrain(GrainServices services)
-    : DecidingGrain<Draw, DrawCommand, DrawEvent, DrawRules>(services, Kind), IDrawGrain, IPausableGrain
+    : DecidingGrain<Draw, DrawCommand, DrawEvent, DrawRules>(services, Kind), IDrawGrain, IPausableGrain,
+        IAutomaticStepsGrain
 {
     public const string Kind = "draw";
 
@@ -17,6 +19,11 @@ public sealed class DrawGrain(GrainServices services)
                 Kind, State.Id.Value, State.Id.Value, State.Opened!.Centre,
                 [.. State.Rounds.Commits.Values.Select(one => one.By.Party)], pause, resumesAt)
             : null);
+
+    Task<DateTimeOffset?> IAutomaticStepsGrain.NextStepDue() => Task.FromResult(EarliestDue(
+        from awaited in State.Awaited
+        where State.Holds.IsEmpty
+        select (awaited.Until, (DrawCommand)new NoteAnswer(awaited.Place, SeatAnswer.Silent))));
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(InterruptDraw.Deadlines(State).Any(at => at > since && at <= until));

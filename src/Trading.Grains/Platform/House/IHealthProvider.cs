@@ -53,7 +53,7 @@ public enum HealthComponent
     /// <summary>Every recording segment in the journal has its file.</summary>
     Recordings,
 
-    /// <summary>No background job keeps failing.</summary>
+    /// <summary>No background job keeps failing, and no automatic step stays overdue.</summary>
     Jobs,
 
     /// <summary>No rebuildable database is known to be corrupt.</summary>

@@ -18,7 +18,7 @@ namespace Trading.Grains.Shell;
 /// <typeparam name="TEvent">The base type of the grain's events.</typeparam>
 /// <typeparam name="TDecider">The type that decides the grain's commands and applies its events.</typeparam>
 public abstract class DecidingGrain<TState, TCommand, TEvent, TDecider>(GrainServices services, string kind)
-    : Grain, IDecidingGrain<TCommand>
+    : Grain, IDecidingGrain<TCommand>, IIncomingGrainCallFilter
     where TState : class
     where TCommand : class
     where TEvent : class
@@ -128,6 +128,44 @@ public abstract class DecidingGrain<TState, TCommand, TEvent, TDecider>(GrainSer
         {
             _inFlight.Remove(act.Id);
         }
+    }
+
+    /// <summary>Delays a query that requires <see cref="CurrentReads"/> until the pending writes are applied.</summary>
+    Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
+    {
+        // A command never waits here, because commands are decided in arrival order.
+        var mustWait = _pendingHeads.Count > 0 && CurrentReads.AreRequired && context.MethodName != nameof(Execute);
+        return mustWait ? InvokeAfterPendingWrites(context) : context.Invoke();
+    }
+
+    /// <summary>
+    /// Returns the earliest time of the given automatic steps. A step whose time has passed counts only if the rules
+    /// accept it now.
+    /// </summary>
+    private protected DateTimeOffset? EarliestDue(IEnumerable<(DateTimeOffset Due, TCommand Command)> steps)
+    {
+        var now = Floor(services.Time.GetUtcNow());
+        return steps.Where(step => step.Due > now || IsAccepted(step.Command)).Min(step => (DateTimeOffset?)step.Due);
+
+        bool IsAccepted(TCommand command) => TDecider.Decide(
+            State, new(CommandId.Create("due"), Actor.Platform, now, command) { Law = services.Law?.InForce })
+            is Decision<TEvent>.Accepted;
+    }
+
+    private async Task InvokeAfterPendingWrites(IIncomingGrainCallContext context)
+    {
+        var (append, after) = (_lastAppend, _speculative);
+        await ((Task)append).ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+
+        // A write that reported an error may still have committed, so the state may lack the caller's event.
+        if (append is not { IsCompletedSuccessfully: true, Result: true })
+        {
+            throw CreateRetryException(append.Exception?.InnerException);
+        }
+
+        Advance(after);
+        await context.Invoke();
     }
 
     /// <summary>Loads the latest snapshot and replays the later events; returns null if no snapshot matches.</summary>

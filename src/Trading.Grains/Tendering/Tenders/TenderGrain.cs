@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
+using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
@@ -9,7 +10,8 @@ namespace Trading.Grains.Tenders;
 
 /// <summary>The grain of one tender. <see cref="TenderRules"/> decides its commands.</summary>
 public sealed class TenderGrain(GrainServices services)
-    : DecidingGrain<Tender, TenderCommand, TenderEvent, TenderRules>(services, Kind), ITenderGrain, IPendingTasksGrain
+    : DecidingGrain<Tender, TenderCommand, TenderEvent, TenderRules>(services, Kind), ITenderGrain, IPendingTasksGrain,
+        IAutomaticStepsGrain
 {
     /// <summary>The journal stream kind for tenders.</summary>
     public const string Kind = "tender";
@@ -38,6 +40,9 @@ public sealed class TenderGrain(GrainServices services)
 
         return Task.FromResult(_publicView.View);
     }
+
+    Task<DateTimeOffset?> IAutomaticStepsGrain.NextStepDue() =>
+        Task.FromResult(EarliestDue(AutomaticTenderSteps.Of(State)));
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(TenderOutages.Deadlines(State).Any(at => at > since && at <= until));

@@ -6,6 +6,7 @@ using Trading.Grains.Law;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
+using Trading.Silo.Schedules;
 using Trading.Silo.Tendering.Tenders;
 using static Trading.Grains.Selections.SelectionCommand;
 
@@ -31,7 +32,6 @@ internal sealed class SelectionStepRunner(
     /// <returns>The selection's state before the step.</returns>
     public async Task<Selection> RunDueStep(SelectionId id, CancellationToken cancellation)
     {
-        // Read the journal, because the grain's view may lag behind the event that triggered this run.
         var selection = new Selection(id);
         await foreach (var recorded in journal.Read(StreamId.Of(SelectionGrain.Kind, id.Value), cancellation: cancellation))
         {
@@ -72,7 +72,7 @@ internal sealed class SelectionStepRunner(
         using var ticket = sequencer.IssueTicket(StreamOf(id));
 
         // The result is ignored: the grain simply refuses a step that is already done or not yet due.
-        await grains.GetGrain<ISelectionGrain>(id.Value).Send(ticket, CommandId.Create(IdOf(command)), Actor.Platform, command);
+        await grains.GetGrain<ISelectionGrain>(id.Value).SendStep(ticket, IdOf(command), command);
     }
 
     private async Task<SelectionCommand?> FindDueCommand(Selection selection, CancellationToken cancellation)

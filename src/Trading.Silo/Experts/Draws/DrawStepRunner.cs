@@ -11,6 +11,7 @@ using Trading.Proofs.Draws;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Sealing;
 using Trading.Silo.Hosting;
+using Trading.Silo.Schedules;
 using Trading.Silo.Tendering.Tenders;
 
 namespace Trading.Silo.Experts.Draws;
@@ -110,8 +111,7 @@ internal sealed class DrawStepRunner(
     }
 
     /// <summary>
-    /// Rebuilds the draw's state from the journal, because the grain's view may not yet include the event that is being
-    /// handled.
+    /// Rebuilds the draw's state from the journal, which does not activate the grain of a finished draw.
     /// </summary>
     private ValueTask<Draw> Read(DrawId id, CancellationToken cancellation) =>
         journal.Read(StreamId.Of(DrawGrain.Kind, id.Value), cancellation: cancellation)
@@ -367,7 +367,7 @@ internal sealed class DrawStepRunner(
         using var ticket = sequencer.IssueTicket(StreamOf(id));
 
         // Sending a step twice is harmless, because the grain refuses a step that is already done.
-        await grains.GetGrain<IDrawGrain>(id.Value).Send(ticket, CommandId.Create(step), Actor.Platform, command);
+        await grains.GetGrain<IDrawGrain>(id.Value).SendStep(ticket, step, command);
     }
 
     private static string StreamOf(DrawId id) => StreamId.Of(DrawGrain.Kind, id.Value).Value;

@@ -7,7 +7,7 @@ namespace Trading.Silo.Onsite.Findings;
 
 /// <summary>
 /// Supplies the results of checking bidders against official registries. Staff enter these results manually, with the
-/// registry's page as evidence. They are read from the journal, because the grain's view may lag.
+/// registry's page as evidence.
 /// </summary>
 internal sealed class ManualRegistryCheck(IJournal journal) : IOfficialRegistryCheck
 {

@@ -45,7 +45,6 @@ public sealed class EntryAlertWorkflow(
     /// </summary>
     public async Task RaiseForMeeting(DrawId id, CancellationToken cancellation)
     {
-        // Read the journal, because the grain's view may lag behind the triggering event.
         var draw = await journal.Read(StreamId.Of(DrawGrain.Kind, id.Value), 1, cancellation)
             .AggregateAsync(new Draw(id), (before, recorded) => Draw.Evolve(before, EventCodec<DrawEvent>.Instance.Decode(recorded)), cancellation);
         var now = clock.GetUtcNow();

@@ -138,6 +138,6 @@ internal sealed class TenderTimers(
     private async Task Send(ITenderGrain grain, string key, string id, TenderCommand command)
     {
         using var ticket = sequencer.IssueTicket(StreamId.Of(TenderGrain.Kind, key).Value);
-        await grain.Send(ticket, CommandId.Create(id), Actor.Platform, command);
+        await grain.SendStep(ticket, id, command);
     }
 }

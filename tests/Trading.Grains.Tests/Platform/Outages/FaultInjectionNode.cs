@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging.Abstractions;
 using Trading.Grains.Clearings;
 using Trading.Grains.Deposits;
 using Trading.Grains.Journal;
@@ -17,7 +18,9 @@ using Trading.Silo.Faults;
 using Trading.Silo.Log;
 using Trading.Silo.Outages;
 using Trading.Silo.Revocations;
+using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
+using Trading.Silo.Subscriptions;
 using Trading.Silo.Tendering.Clearings;
 using Trading.Silo.Tendering.Evaluations;
 using Trading.Silo.Tendering.Openings;
@@ -81,6 +84,20 @@ internal sealed class FaultInjectionNode(DateTimeOffset start) : FaultInjectionP
     {
         await Get<AvailabilityMonitor>().Check();
         return Get<AvailabilityMonitor>().Current;
+    }
+
+    /// <summary>
+    /// Runs the minutely search for overdue steps several times, and returns the procedures that it reports.
+    /// </summary>
+    public async Task<string[]> Reconcile(int rounds)
+    {
+        var retries = Get<SubscriptionRuntime>().Jobs.Track(OverdueStepMonitor.Queue, NullLogger.Instance);
+        for (var round = 0; round < rounds; round++)
+        {
+            await Get<OverdueStepMonitor>().Reconcile(new JobRun(retries, CancellationToken.None));
+        }
+
+        return [.. retries.Failing.Select(job => job.Subject)];
     }
 
     /// <summary>

@@ -83,6 +83,16 @@ public sealed class FaultMatrixTests
     public Task A_half_second_fault_across_the_deadline_does_not_change_the_outcome(string phase, InjectedFaultKind fault) =>
         Phases[phase].Value.Run(fault, TimeSpan.FromMilliseconds(300), TimeSpan.FromMilliseconds(200));
 
+    [Theory]
+    [InlineData("tender bidding")]
+    [InlineData("tender decryption")]
+    [InlineData("draw answers")]
+    [InlineData("auction confirmation")]
+    [InlineData("auction countdown")]
+    [InlineData("auction quantity")]
+    public Task An_automatic_step_is_reported_only_if_it_stays_undone_after_its_deadline(string phase) =>
+        Phases[phase].Value.RunWithoutTimers();
+
     private static TimedPhase<Draw, DrawCommand, DrawEvent, DrawRules> DrawAnswers()
     {
         var position = ExpertDrawFixture.Calling.State.Waiting.First();

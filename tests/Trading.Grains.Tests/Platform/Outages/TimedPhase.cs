@@ -3,6 +3,7 @@ using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
+using Trading.Silo.Schedules;
 
 namespace Trading.Grains.Tests.Outages;
 
@@ -24,6 +25,9 @@ internal interface ITimedPhase
     /// <summary>Runs the phase with an interruption that begins shortly before its deadline and ends at 02:00.</summary>
     /// <param name="fault">The cause of an overnight outage.</param>
     Task Run(LongInterruption kind, InjectedFaultKind fault, TimeSpan left);
+
+    /// <summary>Lets the deadline pass while no timer fires.</summary>
+    Task RunWithoutTimers();
 }
 
 /// <summary>
@@ -142,6 +146,21 @@ internal sealed record TimedPhase<TState, TCommand, TEvent, TRules>(
             var (by, command) = Attempt(Fold(await node.Events<TEvent>(Stream)), node.Clock.Now);
             return await node.Send(Stream, by, command);
         }
+    }
+
+    public async Task RunWithoutTimers()
+    {
+        await using var node = new FaultInjectionNode(Deadline.AddMilliseconds(-1));
+        await node.Start();
+        await node.Get<TimerScheduler>().StopAsync(CancellationToken.None);
+        await Prepare(node);
+        await node.Seed(Stream, Before, TimeOf);
+        await node.Check();
+        Assert.Empty(await node.Reconcile(rounds: 5));
+
+        node.Clock.Advance(TimeSpan.FromMilliseconds(1));
+
+        Assert.Equal([Stream.Value], await node.Reconcile(rounds: 4));
     }
 
     private async Task<ImmutableArray<TEvent>> Interrupt(LongInterruption kind, InjectedFaultKind fault, DateTimeOffset start, DateTimeOffset end)

@@ -49,6 +49,27 @@ public sealed class DecidingGrainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_subscribers_query_includes_a_write_that_the_grain_has_not_seen_confirmed()
+    {
+        var sum = await QueryAsSubscriberDuringWrite();
+
+        _journal.Release();
+
+        Assert.Equal(700, await sum);
+    }
+
+    [Fact]
+    public async Task A_subscribers_query_fails_if_the_outcome_of_a_pending_write_is_unknown()
+    {
+        var sum = await QueryAsSubscriberDuringWrite();
+
+        _journal.LoseNextAckFor = Stream;
+        _journal.Release();
+
+        await Assert.ThrowsAsync<RetryCommandException>(() => sum);
+    }
+
+    [Fact]
     public async Task The_next_command_is_processed_while_the_previous_commands_write_is_still_pending()
     {
         _journal.Hold();
@@ -332,6 +353,20 @@ public sealed class DecidingGrainTests : IAsyncLifetime
     }
 
     private ITillGrain Till => _host.Grains.GetGrain<ITillGrain>("a");
+
+    private async Task<Task<long>> QueryAsSubscriberDuringWrite()
+    {
+        _journal.Hold();
+        _ = Till.Execute(Envelope("1", new TillCommand.Put(700)));
+        await _journal.WaitUntilHeld(1);
+        CurrentReads.Require();
+        var sum = Till.Sum();
+
+        // Calls arrive in order, so the query has reached the grain once this command has. A command does not wait.
+        _ = Till.Execute(Envelope("2", new TillCommand.Look()));
+        await _journal.WaitUntilHeld(2);
+        return sum;
+    }
 
     private static CommandEnvelope<TillCommand> Envelope(string id, TillCommand command, DateTimeOffset? at = null) =>
         new(CommandId.Create(id), Sender, at ?? Noon, command);
