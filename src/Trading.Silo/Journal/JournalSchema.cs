@@ -41,6 +41,8 @@ internal static class JournalSchema
         """,
     ];
 
+    public const string LastPositionSql = "select max(position) from event";
+
     public const string CommandColumns = "stream, command_id, content_digest, answer";
 
     public const string Columns =

@@ -24,6 +24,7 @@ internal sealed class JournalWriter : IDisposable
     public JournalWriter(Database database, JournalRowCipher cipher, JournalOptions options, FaultInjectionPoints faults)
     {
         (_database, _cipher, _options, _faults) = (database, cipher, options, faults);
+        Durable = new DurablePosition(database, JournalSchema.LastPositionSql);
         _queue = Channel.CreateBounded<PreparedEntry>(
             new BoundedChannelOptions(options.QueueLength) { SingleReader = true, AllowSynchronousContinuations = true });
         _thread = new Thread(RunWriteLoop) { IsBackground = true, Name = "journal writer" };
@@ -34,6 +35,8 @@ internal sealed class JournalWriter : IDisposable
     public bool IsFailing => _isFailing;
 
     public RollbackGuard? Guard { get; set; }
+
+    public DurablePosition Durable { get; }
 
     public ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation)
     {
@@ -156,6 +159,7 @@ internal sealed class JournalWriter : IDisposable
             return false;
         }
 
+        Durable.Advance(last.Position);
         Guard?.Remember(last);
         return true;
     }

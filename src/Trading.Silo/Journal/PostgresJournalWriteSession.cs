@@ -190,6 +190,7 @@ internal sealed class PostgresJournalWriteSession : JournalWriteSession
         }
 
         Add(batch, "commit");
+        using var confirmation = new ReplicaConfirmation(_connection);
         try
         {
             batch.ExecuteNonQuery();
@@ -199,6 +200,7 @@ internal sealed class PostgresJournalWriteSession : JournalWriteSession
             return false;
         }
 
+        confirmation.Require();
         _soleWriter.RecordWrite(_events.Count);
         return true;
     }

@@ -13,8 +13,8 @@ using Trading.Silo.Subscriptions;
 namespace Trading.Silo.Journal;
 
 /// <summary>
-/// The event journal, stored in SQLite or PostgreSQL. A single thread writes. Readers read committed events page by
-/// page and never block the writer.
+/// The event journal, stored in SQLite or PostgreSQL. A single thread writes. Readers read durable events
+/// (<see cref="DurablePosition"/>) page by page and never block the writer.
 /// </summary>
 public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
 {
@@ -78,6 +78,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
             {
                 await _database.ReadAsync(
                     connection => PersonalStreamReader.Fill(connection, _cipher, stream, next, page, _options.PageSize), cancellation).ConfigureAwait(false);
+                await WaitUntilDurable(page, cancellation).ConfigureAwait(false);
             }
 
             foreach (var @event in page)
@@ -157,15 +158,24 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
         }
     }
 
-    public ValueTask<StoredCommand?> FindCommand(
-        StreamId stream, CommandId command, CancellationToken cancellation = default) => _database.ReadAsync(
-        connection => connection.ReadRowAsync(
-            $"select {JournalSchema.CommandColumns} from command where {CommandsOf(stream)} and command_id = @id",
-            row => _cipher.ReadCommand(row).Command,
-            ("@stream", stream.Value),
-            ("@stored", _cipher.CommandsName(stream)),
-            ("@id", command.Value)),
-        cancellation);
+    public async ValueTask<StoredCommand?> FindCommand(
+        StreamId stream, CommandId command, CancellationToken cancellation = default)
+    {
+        // A command's row has no position, so its answer waits for the last event that was visible with it.
+        var (stored, position) = await _database.ReadAsync(
+            connection => connection.ReadRowAsync(
+                $"""
+                 select {JournalSchema.CommandColumns}, coalesce(({JournalSchema.LastPositionSql}), 0)
+                 from command where {CommandsOf(stream)} and command_id = @id
+                 """,
+                row => (_cipher.ReadCommand(row).Command, row.GetInt64(row.FieldCount - 1)),
+                ("@stream", stream.Value),
+                ("@stored", _cipher.CommandsName(stream)),
+                ("@id", command.Value)),
+            cancellation).ConfigureAwait(false);
+        await _writer.Durable.WaitFor(position, cancellation).ConfigureAwait(false);
+        return stored;
+    }
 
     public async IAsyncEnumerable<RecordedEvent> Tail(
         long afterPosition, [EnumeratorCancellation] CancellationToken cancellation = default)
@@ -202,10 +212,17 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     }
 
     /// <summary>The position of the last durable event, or 0 if the journal is empty.</summary>
-    public long LastPosition() => _database.Read(LastPosition);
+    public long LastPosition() => LastPositionAsync().AsTask().GetAwaiter().GetResult();
 
     /// <inheritdoc cref="LastPosition()"/>
-    public ValueTask<long> LastPositionAsync(CancellationToken cancellation = default) => _database.ReadAsync(LastPosition, cancellation);
+    public async ValueTask<long> LastPositionAsync(CancellationToken cancellation = default)
+    {
+        var position = await _database.ReadAsync(
+            connection => connection.ReadNumberAsync(JournalSchema.LastPositionSql),
+            cancellation).ConfigureAwait(false);
+        await _writer.Durable.WaitFor(position, cancellation).ConfigureAwait(false);
+        return position;
+    }
 
     /// <summary>
     /// Returns the latest receive time recorded in the journal. After a restart, no command may be given an earlier
@@ -217,7 +234,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     /// <summary>Returns the bid openings that have begun in a stream, in journal order.</summary>
     public async ValueTask<ImmutableArray<OpeningDisclosure>> OpeningsOf(StreamId stream, CancellationToken cancellation = default) =>
         [
-            .. (await _database.ReadAsync(
+            .. (await ReadEvents(
                 connection => connection.ReadRowsAsync(
                     $"select {JournalSchema.Columns} from event where stream = @stream and begins_opening = 1 order by position",
                     _cipher.Read,
@@ -235,7 +252,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
 
         // Adding zero makes the query planner use the stream index instead of scanning by position.
         var (position, end) = filter.IsIndexed ? ("position + 0", last) : ("position", Math.Min(last, after + ScanWindow));
-        var events = await _database.ReadAsync(
+        var events = await ReadEvents(
             connection => connection.ReadRowsAsync(
                 $"""
                  select {JournalSchema.Columns} from event
@@ -260,7 +277,7 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
         while (true)
         {
             var after = last;
-            var page = await _database.ReadAsync(
+            var page = await ReadEvents(
                 connection => connection.ReadRowsAsync(
                     $"""
                      select {JournalSchema.Columns} from event
@@ -375,10 +392,8 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     /// </summary>
     private static string CommandsOf(StreamId stream) => PersonalStreams.Includes(stream) ? "stream in (@stream, @stored)" : "stream = @stream";
 
-    private static Task<long> LastPosition(DbConnection connection) => connection.ReadNumberAsync(
-        "select max(position) from event");
-
-    private ValueTask<List<RecordedEvent>> Page(string where, long from, string? stream, CancellationToken cancellation) => _database.ReadAsync(
+    private ValueTask<List<RecordedEvent>> Page(
+        string where, long from, string? stream, CancellationToken cancellation) => ReadEvents(
         connection => connection.ReadRowsAsync(
             $"select {JournalSchema.Columns} from event where {where} limit @count",
             _cipher.Read,
@@ -386,6 +401,17 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
             ("@stream", stream),
             ("@count", _options.PageSize)),
         cancellation);
+
+    private async ValueTask<List<RecordedEvent>> ReadEvents(
+        Func<DbConnection, Task<List<RecordedEvent>>> query, CancellationToken cancellation)
+    {
+        var events = await _database.ReadAsync(query, cancellation).ConfigureAwait(false);
+        await WaitUntilDurable(events, cancellation).ConfigureAwait(false);
+        return events;
+    }
+
+    private ValueTask WaitUntilDurable(List<RecordedEvent> events, CancellationToken cancellation) =>
+        _writer.Durable.WaitFor(events.Count == 0 ? 0 : events.Max(one => one.Position), cancellation);
 
     private static void Expect(bool condition, string what)
     {

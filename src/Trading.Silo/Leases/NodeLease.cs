@@ -117,10 +117,16 @@ public sealed class NodeLease : IDisposable
     /// <inheritdoc cref="Renew"/>
     public async Task<bool> RenewAsync()
     {
-        var isOurs = await _database.WriteAsync(async connection => await connection.RunAsync(
-            "update lease set expires_at = @ends where node = @node",
-            ("@ends", (await _database.Now(connection, _machineTime) + _options.Lasts).ToUnixTimeMilliseconds()),
-            ("@node", Node))).ConfigureAwait(false) == 1;
+        var isOurs = await _database.WriteAsync(async connection =>
+        {
+            // A lost renewal only shortens the lease. Waiting for a failed replica would let it expire, although no
+            // other node could work either.
+            await _database.SkipReplica(connection);
+            return await connection.RunAsync(
+                "update lease set expires_at = @ends where node = @node",
+                ("@ends", (await _database.Now(connection, _machineTime) + _options.Lasts).ToUnixTimeMilliseconds()),
+                ("@node", Node));
+        }).ConfigureAwait(false) == 1;
         if (!isOurs)
         {
             _number.MarkLost();

@@ -34,6 +34,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     ];
 
     private readonly Database _database;
+    private readonly DurablePosition _durable;
     private readonly IJournal _journal;
     private readonly ISm2PrivateKey _key;
     private readonly Entropy _entropy;
@@ -52,6 +53,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         _faults = faults ?? FaultInjectionPoints.None;
         Key = new NoteKey(options.Origin, key.PublicKey);
         _database = OpenOrCreate(databases, options.Origin, key);
+        _durable = new DurablePosition(_database, "select size from head");
 
         var note = _database.Read(ReadHead).Checkpoint;
         if (note.Check(Key) is not null)
@@ -107,6 +109,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
             var (waiting, position) = await ReadUnpublished(before.Position, count, cancellation).ConfigureAwait(false);
             var batch = LeafBatch.Next(waiting, count, _entropy);
             var note = await _database.WriteAsync(connection => Write(connection, before, position, batch.Entries)).ConfigureAwait(false);
+            _durable.Advance(before.Size + batch.Entries.Length);
             Guard?.Remember(
                 new LogMark(LogMark.NameOf(_options.Origin), before.Size + batch.Entries.Length, batch.Entries[^1]));
             _faults.At("log.after-commit");
@@ -120,20 +123,20 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     }
 
     public async ValueTask<SignedNote> Checkpoint(CancellationToken cancellation = default) =>
-        (await _database.ReadAsync(ReadHead, cancellation).ConfigureAwait(false)).Checkpoint;
+        (await ReadDurableHead(cancellation).ConfigureAwait(false)).Checkpoint;
 
     public ValueTask<byte[]?> Tile(string path, CancellationToken cancellation = default) => LogTilePath.Parse(path) is { } name
-        ? _database.SnapshotAsync(connection => name.IsEntries ? Entries(connection, name) : Hashes(connection, name), cancellation)
+        ? ReadDurable(
+            (connection, _) => name.IsEntries ? Entries(connection, name) : Hashes(connection, name), cancellation)
         : default;
 
     public async ValueTask<LogProof?> ProofOf(Digest entry, CancellationToken cancellation = default) =>
         (await ProofsOf([entry], cancellation).ConfigureAwait(false))[0];
 
     public ValueTask<ImmutableArray<LogProof?>> ProofsOf(
-        IReadOnlyCollection<Digest> entries, CancellationToken cancellation = default) => _database.SnapshotAsync(
-        async connection =>
+        IReadOnlyCollection<Digest> entries, CancellationToken cancellation = default) => ReadDurable(
+        async (connection, head) =>
         {
-            var head = await ReadHead(connection);
             var tree = new TiledMerkleTree(connection, head.Size);
             var proofs = ImmutableArray.CreateBuilder<LogProof?>(entries.Count);
             foreach (var entry in entries)
@@ -146,10 +149,11 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         },
         cancellation);
 
-    public ValueTask<ConsistencyProof?> Consistency(long older, long newer, CancellationToken cancellation = default) => _database.SnapshotAsync(
-        async connection =>
+    public ValueTask<ConsistencyProof?> Consistency(
+        long older, long newer, CancellationToken cancellation = default) => ReadDurable(
+        async (connection, head) =>
         {
-            var size = (await ReadHead(connection)).Size;
+            var size = head.Size;
             if (older < 0 || older > newer || newer > size)
             {
                 return null;
@@ -166,7 +170,7 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
         while (true)
         {
             var next = _database.WriteSignal.Next;
-            if ((await _database.ReadAsync(ReadHead, cancellation).ConfigureAwait(false)).Position >= position)
+            if ((await ReadDurableHead(cancellation).ConfigureAwait(false)).Position >= position)
             {
                 return;
             }
@@ -248,6 +252,30 @@ public sealed class SqlPublicLog : IPublicLog, IDisposable
     {
         _publishing.Dispose();
         _database.Close();
+    }
+
+    private async ValueTask<LogHead> ReadDurableHead(CancellationToken cancellation)
+    {
+        var head = await _database.ReadAsync(ReadHead, cancellation).ConfigureAwait(false);
+        await _durable.WaitFor(head.Size, cancellation).ConfigureAwait(false);
+        return head;
+    }
+
+    /// <summary>
+    /// Reads from one snapshot, and returns once its checkpoint is durable. If a failover lost a checkpoint that had
+    /// been handed out, the next one would contradict it.
+    /// </summary>
+    private async ValueTask<T> ReadDurable<T>(Func<DbConnection, LogHead, Task<T>> read, CancellationToken cancellation)
+    {
+        var (size, result) = await _database.SnapshotAsync(
+            async connection =>
+            {
+                var head = await ReadHead(connection);
+                return (head.Size, await read(connection, head));
+            },
+            cancellation).ConfigureAwait(false);
+        await _durable.WaitFor(size, cancellation).ConfigureAwait(false);
+        return result;
     }
 
     private async Task<(ImmutableArray<Digest> Leaves, long Position)> ReadUnpublished(

@@ -27,7 +27,10 @@ public abstract class Database
     public abstract DbConnection Open();
 
     /// <summary>Runs an atomic, durable write transaction.</summary>
-    /// <exception cref="IOException">The database is full, locked, damaged or unreachable.</exception>
+    /// <exception cref="IOException">
+    /// The database is full, locked, damaged or unreachable, or its synchronous replica did not confirm the commit. In
+    /// the last two cases the write may have taken effect.
+    /// </exception>
     public abstract Task<T> WriteAsync<T>(Func<DbConnection, Task<T>> work);
 
     /// <inheritdoc cref="WriteAsync{T}"/>
@@ -110,6 +113,11 @@ public abstract class Database
     {
     }
 
+    /// <summary>
+    /// Lets the current transaction commit without the synchronous replica, so a failover may lose it.
+    /// </summary>
+    internal virtual Task SkipReplica(DbConnection connection) => Task.CompletedTask;
+
     /// <summary>Has the new connections of all stores inspected. Does nothing on SQLite, which has no server.</summary>
     internal virtual void GuardConnections(IConnectionGuard guard)
     {
@@ -142,6 +150,8 @@ public abstract class Database
     /// <inheritdoc cref="Open"/>
     private protected virtual Task<DbConnection> OpenAsync() => Task.FromResult(Open());
 
+    private protected virtual Task Commit(DbConnection connection) => connection.RunAsync("commit");
+
     private protected async Task<T> InTransaction<T>(Func<DbConnection, Task<T>> work)
     {
         await using var connection = await RetryDuringOutage(Begin);
@@ -150,7 +160,7 @@ public abstract class Database
             try
             {
                 var result = await work(connection);
-                await connection.RunAsync("commit");
+                await Commit(connection);
                 return result;
             }
             catch

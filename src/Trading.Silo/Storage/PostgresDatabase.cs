@@ -182,6 +182,40 @@ internal sealed class PostgresDatabase : Database
         await connection.RunLongAsync($"select pg_advisory_xact_lock({LeaderLockKey})");
     }
 
+    /// <summary>
+    /// Reads a number, and returns it once every commit that the query could see is durable. The replica flushes in
+    /// order, so its confirmation of a new commit covers all earlier ones. This is never retried, because a retry could
+    /// reach another server than the caller's own read did.
+    /// </summary>
+    internal async Task<long> ReadDurable(string sql)
+    {
+        await using var connection = await OpenAsync();
+        try
+        {
+            var (value, hasReplica) = await connection.ReadRowAsync(
+                $"select coalesce(({sql}), 0), current_setting('synchronous_standby_names') <> ''",
+                row => (row.GetInt64(0), row.GetBoolean(1)));
+            if (hasReplica)
+            {
+                // Only a transaction that has written something waits for the replica.
+                await connection.RunAsync(
+                    $"begin; {PostgresSchema.SynchronousCommitSql}; "
+                    + "update store set version = version where name = @name",
+                    ("@name", _store));
+                await Commit(connection);
+            }
+
+            return value;
+        }
+        catch (DbException e)
+        {
+            throw Translate(e);
+        }
+    }
+
+    internal override Task SkipReplica(DbConnection connection) =>
+        connection.RunAsync("set local synchronous_commit = local");
+
     internal override void FenceWrites(FencingToken lease) => _pool.Lease = lease;
 
     internal override void GuardConnections(IConnectionGuard guard) => _pool.Guard = guard;
@@ -205,6 +239,13 @@ internal sealed class PostgresDatabase : Database
         _pool.Source.Clear();
         return new DatabaseUnreachableException(
             "The connection to the database was lost: whether the last write was kept shows when its command is sent again.", e);
+    }
+
+    private protected override async Task Commit(DbConnection connection)
+    {
+        using var confirmation = new ReplicaConfirmation((NpgsqlConnection)connection);
+        await base.Commit(connection);
+        confirmation.Require();
     }
 
     private protected override async Task<DbConnection> OpenAsync()
@@ -239,7 +280,8 @@ internal sealed class PostgresDatabase : Database
     /// </summary>
     private static (string[] Begin, string Lock) BuildLockingSql(string store, TimeSpan lockTimeout) => (
         [
-            "begin isolation level read committed", PostgresSchema.SynchronousCommitSql, "set local idle_in_transaction_session_timeout = '20s'",
+            "begin isolation level read committed", .. PostgresSchema.SynchronousCommitSql.Split("; "),
+            "set local idle_in_transaction_session_timeout = '20s'",
             string.Create(CultureInfo.InvariantCulture, $"set local lock_timeout = {(long)lockTimeout.TotalMilliseconds}"),
         ],
         $"select pg_advisory_xact_lock(hashtextextended(current_schema() || ' {store}', 0))");

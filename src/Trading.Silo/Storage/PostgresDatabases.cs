@@ -126,7 +126,9 @@ public sealed class PostgresDatabases : IDatabases
             PostgresSqliteTransfer.Import(folder, stored, connection);
         }
 
+        using var confirmation = new ReplicaConfirmation(connection);
         connection.Run("commit");
+        confirmation.Require();
         connection.RunLong($"analyze {string.Join(", ", stores.SelectMany(stored => stored.Names))}");
     }
 

@@ -5,7 +5,7 @@ namespace Trading.Silo.Storage;
 /// <summary>Finds out whether promoting a PostgreSQL replica could lose acknowledged commands.</summary>
 internal static class PostgresReplication
 {
-    private const string Manual = "See docs/operations/failover.md#database-replication.";
+    public const string Manual = "See docs/operations/failover.md#database-replication.";
 
     private const string Disconnected =
         $"PostgreSQL's synchronous replica is not connected, so commits wait for it. {Manual}";
@@ -24,8 +24,7 @@ internal static class PostgresReplication
         """;
 
     /// <summary>
-    /// Fails while commits wait for a missing replica. Each of them ends at its timeout, which would otherwise look
-    /// like a series of separate outages.
+    /// Fails at once while the synchronous replica is disconnected. A commit would fail only at its timeout.
     /// </summary>
     public static async Task Probe(Database database)
     {

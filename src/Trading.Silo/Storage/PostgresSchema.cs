@@ -5,8 +5,12 @@ namespace Trading.Silo.Storage;
 /// <summary>Creates and migrates a store's tables in PostgreSQL.</summary>
 internal static class PostgresSchema
 {
-    /// <summary>The SQL that makes a commit wait for the disk, regardless of session and server settings.</summary>
-    public const string SynchronousCommitSql = "set local synchronous_commit = on";
+    /// <summary>
+    /// The SQL that makes a commit wait for the disk and the synchronous replica, and report a cancelled wait
+    /// (<see cref="ReplicaConfirmation"/>), regardless of session and server settings.
+    /// </summary>
+    public const string SynchronousCommitSql =
+        "set local synchronous_commit = on; set local client_min_messages = warning";
 
     /// <summary>
     /// Converts the first release's tables from the database's default collation to byte order. A locale's collation can change with the operating
