@@ -19,8 +19,17 @@ groups:
         annotations: {summary: "Openings cannot be held: {{ $labels.part }} is down."}
       - alert: TradingDocumentsDamaged
         expr: max(trading_health{job="trading", part="documents"}) == 1
+        for: 1m
         labels: {severity: critical}
-        annotations: {summary: "Stored documents are damaged. Run --repair with a backup."}
+        annotations: {summary: "Stored documents are damaged, or their folder is nearly full; the server's log says which."}
+      - alert: TradingCannotStore
+        expr: max by (part) (trading_health{job="trading", part=~"disk|journal|documents"}) == 2
+        labels: {severity: critical}
+        annotations: {summary: "Bids cannot be stored: {{ $labels.part }} is down. No deadline takes effect meanwhile."}
+      - alert: TradingRequestsFailing
+        expr: sum by (code) (increase(trading_faults_total{job="trading"}[5m])) >= 3
+        labels: {severity: warning}
+        annotations: {summary: "Users keep getting {{ $labels.code }}; the server's log gives the cause."}
       - alert: TradingDegraded
         expr: max by (part) (trading_health{job="trading", part!="documents"}) == 1
         for: 10m

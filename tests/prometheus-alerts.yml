@@ -20,3 +20,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="TradingNoLeader"}', value: 1}
           - {labels: '{alertname="TradingNodeUnreachable"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'trading_health{job="trading", part="documents"}', values: 1 0x8 2x5}
+      - {series: 'trading_faults_total{job="trading", code="StoreFailed"}', values: 0 1x8 7+6x5}
+    promql_expr_test:
+      # Neither the unchecked state at startup nor one error is an alert.
+      - {expr: &any 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 0m, exp_samples: []}
+      - {expr: *any, eval_time: 3m, exp_samples: []}
+      - expr: *any
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="TradingCannotStore"}', value: 1}
+          - {labels: '{alertname="TradingRequestsFailing"}', value: 1}

@@ -45,6 +45,13 @@ internal sealed class DatabaseFileStorage(IDatabases databases) : IFileStorage
 
     public string Initialize() => Mark;
 
+    public Task ProbeWrite(byte[] bytes) => Writes.Write(async connection =>
+    {
+        var id = UploadWriter.NewId();
+        await FileChunkQueries.Add(connection, id, 0, bytes);
+        await connection.RunAsync("delete from piece where file = @file", ("@file", id));
+    });
+
     public ValueTask Create(string name) => new(Writes.Write(connection => connection.RunAsync(
         "insert into file (name, id, aside) values (@name, @name, 0)", ("@name", name))));
 

@@ -421,8 +421,14 @@ internal sealed class DocumentIndex
         return dropped;
     });
 
-    /// <summary>Runs an empty write, which succeeds only on the leader.</summary>
-    public Task ProbeWrite() => _writes.Write(_ => Task.CompletedTask);
+    /// <summary>Adds and deletes a row, which succeeds only on the leader.</summary>
+    public Task ProbeWrite() => _writes.Write(async connection =>
+    {
+        await AddDisposableMark(connection, "probe");
+        await connection.RunAsync("delete from passing where name = 'probe'");
+    });
+
+    public void ReportFailuresTo(WriteProbe probe) => _writes.OnFailure = probe.NoteFailure;
 
     public void PurgeDeleted() => _database.PurgeDeleted("upload", "document", "sealed_head");
 

@@ -57,7 +57,7 @@ internal sealed record DocumentStorageLocation(string Word, string Mark)
     {
         var (files, recorded) = await Check(options, data, databases, index, key).ConfigureAwait(false);
 
-        // Run an empty write, which fails if this node lost the leader lease during startup. That stops it from taking
+        // Run a test write, which fails if this node lost the leader lease during startup. That stops it from taking
         // the storage location away from the new leader.
         await index.ProbeWrite().ConfigureAwait(false);
         var location = new DocumentStorageLocation(options.Place, files.Initialize());

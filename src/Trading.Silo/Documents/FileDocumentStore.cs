@@ -47,7 +47,14 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         (_options, _time, _faults) = (options ?? new DocumentOptions(), time, faults ?? FaultInjectionPoints.None);
         _chunkLimiter = new ChunkUploadLimiter(_options.MaximumArriving);
         _index = new DocumentIndex(databases, key);
-        _files = DocumentStorageLocation.Open(_options, root, databases, _index, key).GetAwaiter().GetResult();
+        var files = DocumentStorageLocation.Open(_options, root, databases, _index, key).GetAwaiter().GetResult();
+        Probe = new WriteProbe(async bytes =>
+        {
+            await files.ProbeWrite(bytes).ConfigureAwait(false);
+            await _index.ProbeWrite().ConfigureAwait(false);
+        });
+        _index.ReportFailuresTo(Probe);
+        _files = new ObservedFileStorage(files, Probe.NoteFailure);
         _committer = new DocumentFileCommitter(_files, _index, _faults);
         MissingAtStart = new CrashRepair(_files, _index, logger ?? NullLogger<FileDocumentStore>.Instance).Run().GetAwaiter().GetResult();
         _keys = _index.ReadOrCreateKeys().GetAwaiter().GetResult();
@@ -55,6 +62,8 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
         Converter = new PlaintextFileEncryptor(_files, _index, _committer, _keys, _faults);
         Staging = new StagingArea(_files, () => new(_keys), _options.MaximumDocument);
     }
+
+    internal WriteProbe Probe { get; }
 
     internal StagingArea Staging { get; }
 
@@ -303,6 +312,7 @@ public sealed class FileDocumentStore : IDocumentStore, IDisposable
     {
         await _index.Describe(default).ConfigureAwait(false);
         await _files.Contains(default(Digest).ToString()).ConfigureAwait(false);
+        await Probe.RunIfSuspect().ConfigureAwait(false);
     }
 
     public async ValueTask Delete(Digest digest, CancellationToken cancellation = default)

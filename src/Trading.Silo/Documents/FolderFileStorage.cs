@@ -95,6 +95,9 @@ internal sealed class FolderFileStorage : IFileStorage
         return mark;
     }
 
+    public Task ProbeWrite(byte[] bytes) =>
+        Task.Run(() => Folders.WriteTestFile(PathOf(UploadWriter.TemporaryName(UploadWriter.NewId())), bytes));
+
     public async ValueTask Create(string name)
     {
         using (new FileStream(PathOf(name), FileMode.CreateNew, FileAccess.Write))

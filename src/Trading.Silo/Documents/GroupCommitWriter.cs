@@ -16,6 +16,9 @@ internal sealed class GroupCommitWriter(Database database)
     private readonly ConcurrentQueue<QueuedWrite> _waiting = new();
     private int _isWriting;
 
+    /// <summary>Called when the database fails a write.</summary>
+    public Action? OnFailure { get; set; }
+
     /// <inheritdoc cref="Database.WriteAsync{T}"/>
     /// <param name="work">The write to run. It may run twice, in which case the first run is rolled back.</param>
     public Task<T> Write<T>(Func<DbConnection, Task<T>> work)
@@ -80,6 +83,11 @@ internal sealed class GroupCommitWriter(Database database)
         }
         catch (Exception e)
         {
+            if (e is IOException)
+            {
+                OnFailure?.Invoke();
+            }
+
             if (batch.Count == 1 || isCommitting)
             {
                 // A failed commit may still have taken effect, so do not retry.

@@ -27,6 +27,9 @@ internal interface IFileStorage
     /// </summary>
     string Initialize();
 
+    /// <summary>Stores the bytes durably and discards them. However often it runs, the storage must not grow.</summary>
+    Task ProbeWrite(byte[] bytes);
+
     /// <summary>Makes an empty file.</summary>
     ValueTask Create(string name);
 

@@ -20,12 +20,19 @@ internal sealed class ObjectStore
     /// </summary>
     private const int MaxReadAttempts = 3;
 
+    private const string ProbeKey = "write-probe";
+
     /// <summary>The timeout for listing objects, including the SDK's retries and reading the response body.</summary>
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(2);
 
     private readonly AmazonS3Client _client;
     private readonly string _bucket;
     private readonly string _folder;
+
+    /// <summary>
+    /// The multipart upload of a probe that could not be aborted. The next probe overwrites its part.
+    /// </summary>
+    private string? _probeUpload;
 
     /// <param name="address">The bucket's URL, such as <c>https://s3.example/bucket/folder</c>.</param>
     /// <param name="options">The region and addressing style.</param>
@@ -110,6 +117,30 @@ internal sealed class ObjectStore
         }).ConfigureAwait(false);
     });
 
+    /// <summary>
+    /// Tests that the bucket accepts data, by uploading a part of a multipart upload that is never completed. Unlike an
+    /// object, it leaves no version or delete marker in a versioned or locked bucket. Calls must not overlap.
+    /// </summary>
+    public async Task ProbeWrite(byte[] bytes)
+    {
+        try
+        {
+            await Execute(() => UploadProbePart(bytes)).ConfigureAwait(false);
+        }
+        catch (IOException e) when (e.InnerException is AmazonS3Exception { ErrorCode: "NoSuchUpload" })
+        {
+            // The store has expired the upload that an earlier probe left.
+            _probeUpload = null;
+            await Execute(() => UploadProbePart(bytes)).ConfigureAwait(false);
+        }
+        catch (IOException e) when (e.InnerException is AmazonS3Exception
+            { StatusCode: HttpStatusCode.NotImplemented or HttpStatusCode.MethodNotAllowed })
+        {
+            // Documents need no multipart uploads, so a store without them is not at fault.
+            await Write(ProbeKey, bytes).ConfigureAwait(false);
+        }
+    }
+
     public Task Delete(IEnumerable<string> keys) => Parallel.ForEachAsync(
         keys,
         new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentDeletes },
@@ -141,6 +172,29 @@ internal sealed class ObjectStore
         }
 
         return keys;
+    }
+
+    private async Task<UploadPartResponse> UploadProbePart(byte[] bytes)
+    {
+        var key = _folder + ProbeKey;
+        _probeUpload ??= (await _client.InitiateMultipartUploadAsync(_bucket, key).ConfigureAwait(false)).UploadId;
+        using var body = new MemoryStream(bytes, writable: false);
+        var response = await _client.UploadPartAsync(new UploadPartRequest
+        {
+            BucketName = _bucket, Key = key, UploadId = _probeUpload, PartNumber = 1, InputStream = body,
+            UseChunkEncoding = false,
+        }).ConfigureAwait(false);
+        try
+        {
+            await _client.AbortMultipartUploadAsync(_bucket, key, _probeUpload).ConfigureAwait(false);
+            _probeUpload = null;
+        }
+        catch (AmazonS3Exception)
+        {
+            // The access key may lack the permission to abort. The write has succeeded.
+        }
+
+        return response;
     }
 
     /// <summary>Continues after the last key if the store omits the continuation token, as Huawei OBS has.</summary>

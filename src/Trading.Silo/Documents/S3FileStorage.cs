@@ -75,6 +75,8 @@ internal sealed class S3FileStorage(ObjectStore objects, IDatabases databases, L
         return mark;
     }
 
+    public Task ProbeWrite(byte[] bytes) => objects.ProbeWrite(bytes);
+
     public ValueTask Create(string name)
     {
         var id = NewId();

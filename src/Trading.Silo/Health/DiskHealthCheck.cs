@@ -1,22 +1,24 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Trading.Grains.House;
+using Trading.Silo.Hosting;
+using Trading.Silo.Storage;
 
 namespace Trading.Silo.Health;
 
 /// <summary>Writes and flushes a small file in the data directory, and checks the free space.</summary>
-internal sealed class DiskHealthCheck(SiloOptions options, INodeStatusProvider node) : IHealthCheck
+internal sealed class DiskHealthCheck(SiloOptions options) : IHealthCheck
 {
-    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        Task.Run(Check, cancellationToken);
-
-    private HealthCheckResult Check()
+    public WriteProbe Probe { get; } = new(bytes =>
     {
-        using var file = new FileStream(
-            Path.Combine(options.Data, "health.tmp"), FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 0,
-            FileOptions.DeleteOnClose);
-        file.Write(new byte[4096]);
-        file.Flush(flushToDisk: true);
-        return node.GetStatus().Room == DiskRoom.Scarce
+        Folders.WriteTestFile(Path.Combine(options.Data, "health.tmp"), bytes);
+        return Task.CompletedTask;
+    });
+
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        await Probe.Run().ConfigureAwait(false);
+        return NodeStatusProvider.FreeSpaceOf(options.Data) == DiskRoom.Scarce
             ? HealthCheckResult.Degraded("The data directory is running out of space.")
             : HealthCheckResult.Healthy();
     }

@@ -1,16 +1,30 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Trading.Grains.Documents;
+using Trading.Grains.House;
 using Trading.Silo.Documents;
+using Trading.Silo.Hosting;
 
 namespace Trading.Silo.Health;
 
-internal sealed class DocumentsHealthCheck(IDocumentStore documents, DocumentIntegrityScanner checker) : IHealthCheck
+/// <summary>
+/// Writes to the document store and reads from it, and reports damaged documents and a nearly full folder.
+/// </summary>
+internal sealed class DocumentsHealthCheck(
+    FileDocumentStore documents, DocumentIntegrityScanner checker, DocumentOptions options) : IHealthCheck
 {
-    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context, CancellationToken cancellationToken = default)
     {
+        await documents.Probe.Run().ConfigureAwait(false);
         await documents.CheckAvailability(cancellationToken).ConfigureAwait(false);
-        return checker.Damaged.Take(1).ToArray() is [var digest]
-            ? HealthCheckResult.Degraded($"Stored documents are missing or damaged, including {digest}. Run --repair with a backup.")
+        if (checker.Damaged.Take(1).ToArray() is [var digest])
+        {
+            return HealthCheckResult.Degraded(
+                $"Stored documents are missing or damaged, including {digest}. Run --repair with a backup.");
+        }
+
+        var isFolder = Path.IsPathFullyQualified(options.Place);
+        return isFolder && NodeStatusProvider.FreeSpaceOf(options.Place) == DiskRoom.Scarce
+            ? HealthCheckResult.Degraded($"The folder {options.Place} is running out of space.")
             : HealthCheckResult.Healthy();
     }
 }

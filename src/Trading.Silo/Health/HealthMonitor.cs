@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -9,8 +10,8 @@ using Trading.Silo.Schedules;
 namespace Trading.Silo.Health;
 
 /// <summary>
-/// Runs the health checks periodically, logs each change and caches the result, so that an anonymous health request
-/// causes no I/O. Every component starts as healthy, because the stores have just been opened successfully.
+/// The node's health verdict. It runs the checks periodically, logs each change and caches the result, so that an
+/// anonymous request causes no I/O. No component is good before its first check, or while it causes an outage.
 /// </summary>
 internal sealed partial class HealthMonitor(
     HealthCheckService checks, IOptions<HealthCheckServiceOptions> registered, JobScheduler jobs, TimeProvider time,
@@ -32,19 +33,46 @@ internal sealed partial class HealthMonitor(
         IsUnchecked = time is JumpGuardedClock,
     };
 
-    public HealthView GetHealth() => _last;
+    private volatile HealthComponent[] _inOutage = [];
+
+    public HealthView GetHealth()
+    {
+        var (last, inOutage) = (_last, _inOutage);
+        return ViewOf(last.Parts.Select(Current)) with { IsUnchecked = last.IsUnchecked };
+
+        ComponentHealth Current(ComponentHealth part)
+        {
+            if (inOutage.Contains(part.Part))
+            {
+                return part with { State = ComponentHealthState.Down };
+            }
+
+            return last.IsUnchecked ? part with { State = ComponentHealthState.Strained } : part;
+        }
+    }
+
+    /// <summary>Shows the component that causes the ongoing outage as down; null if there is none.</summary>
+    internal void ReportOutage(HealthComponent? cause) => _inOutage = cause is { } part ? [part] : [];
 
     internal async Task Refresh(CancellationToken cancellation)
     {
         var report = await checks.CheckHealthAsync(cancellation).ConfigureAwait(false);
-        ComponentHealth[] parts = [.. _last.Parts.Select(before => Update(before, report.Entries[before.Part.ToString()]))];
-        var isServing = !parts.Any(
-            one => one is { State: ComponentHealthState.Down, Part: HealthComponent.Disk or HealthComponent.Journal or HealthComponent.Documents });
-        _last = new HealthView(isServing, [.. parts]);
+        _last = ViewOf(_last.Parts.Select(before => Update(before, report.Entries[before.Part.ToString()])));
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         jobs.RunPeriodically("health", Interval, Refresh, stoppingToken);
+
+    private static HealthView ViewOf(IEnumerable<ComponentHealth> components)
+    {
+        var parts = components.ToImmutableArray();
+        var isStoreDown = parts.Any(one => one is
+        {
+            State: ComponentHealthState.Down,
+            Part: HealthComponent.Disk or HealthComponent.Journal or HealthComponent.Documents,
+        });
+        return new HealthView(!isStoreDown, parts);
+    }
 
     private ComponentHealth Update(ComponentHealth before, HealthReportEntry entry)
     {

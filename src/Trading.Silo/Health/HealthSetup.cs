@@ -13,6 +13,7 @@ public static class HealthSetup
 {
     internal static void AddNodeHealth(this IServiceCollection services)
     {
+        services.AddSingleton<DiskHealthCheck>();
         services.AddHealthCheck<DiskHealthCheck>(HealthComponent.Disk);
         services.AddHealthCheck<JournalHealthCheck>(HealthComponent.Journal);
         services.AddHealthCheck<DocumentsHealthCheck>(HealthComponent.Documents);

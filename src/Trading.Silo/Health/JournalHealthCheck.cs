@@ -5,13 +5,17 @@ using Trading.Silo.Storage;
 
 namespace Trading.Silo.Health;
 
-/// <summary>Reports a journal that does not answer, has lost history, or could lose some in a failover.</summary>
+/// <summary>
+/// Reports a journal that cannot be read or written, has lost history, or could lose some in a failover.
+/// </summary>
 internal sealed class JournalHealthCheck(SqlJournal journal, RollbackGuard guard) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         await journal.Head(StreamId.Of("health", "none"), cancellationToken).ConfigureAwait(false);
         await journal.Database.ReadAsync(guard.CheckJournal, cancellationToken).ConfigureAwait(false);
+        await PostgresReplication.Probe(journal.Database).ConfigureAwait(false);
+        await journal.ProbeWrite().ConfigureAwait(false);
         var risk = journal.Database is PostgresDatabase postgres
             ? await postgres.ReadAsync(PostgresReplication.FindRisk, cancellationToken).ConfigureAwait(false)
             : null;

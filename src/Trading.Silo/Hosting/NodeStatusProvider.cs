@@ -21,7 +21,7 @@ internal sealed class NodeStatusProvider(SiloOptions options, NodeLease lease, S
         _ => DiskRoom.Plenty,
     };
 
-    private static DiskRoom FreeSpaceOf(string folder)
+    internal static DiskRoom FreeSpaceOf(string folder)
     {
         try
         {

@@ -31,8 +31,8 @@ internal sealed class JournalWriter : IDisposable
         _thread.Start();
     }
 
-    /// <summary>Whether the last write failed.</summary>
-    public bool IsFailing => _isFailing;
+    /// <summary>Whether the last write to the journal's database failed.</summary>
+    public bool IsFailing { get => _isFailing; set => _isFailing = value; }
 
     public RollbackGuard? Guard { get; set; }
 

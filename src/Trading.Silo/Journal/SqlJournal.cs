@@ -61,6 +61,11 @@ public sealed class SqlJournal : IJournal, IPersonalDataEraser, IDisposable
     public ValueTask<bool> Append(JournalEntry entry, CancellationToken cancellation = default) =>
         _writer.Append(entry, cancellation);
 
+    /// <summary>
+    /// Reports a failed write to the journal's database, which <see cref="ProbeWrite"/> then examines.
+    /// </summary>
+    internal void NoteWriteFailure() => _writer.IsFailing = true;
+
     /// <summary>After a failed write, tests whether the journal can write again. It stores a command without events.</summary>
     internal Task ProbeWrite() => !_writer.IsFailing ? Task.CompletedTask : Append(new JournalEntry(
         StreamId.Of("health", "probe"), 0, [], new StoredCommand(CommandId.Create(RandomNumberGenerator.GetHexString(32)), default, "{}"))).AsTask();

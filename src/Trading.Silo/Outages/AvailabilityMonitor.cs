@@ -1,7 +1,9 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Trading.Grains.House;
 using Trading.Grains.Outages;
 using Trading.Silo.Clocks;
+using Trading.Silo.Health;
 using Trading.Silo.Journal;
 using Trading.Silo.Schedules;
 
@@ -50,17 +52,22 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
     private readonly TimeProvider _time;
     private readonly JobScheduler _jobs;
     private readonly AvailabilityProbe[] _probes;
+    private readonly HealthMonitor _health;
     private readonly ILogger _log;
     private volatile AvailabilitySnapshot _current;
     private DateTimeOffset? _lastWritten;
     private OutageCause? _loggedCause;
     private long _checks;
 
+    /// <summary>The component that the running check is testing.</summary>
+    private HealthComponent? _tested;
+
     public AvailabilityMonitor(
         OutageLog outages, BriefOutageTracker brief, LastAvailableTimeStore lastAvailable, SqlJournal journal, RunningProcedureIndex procedures,
         RecoveryPointWriter recoveryPoint, IEnumerable<AvailabilityProbe> probes, TimeProvider time, JobScheduler jobs,
-        ILogger<AvailabilityMonitor> log)
+        HealthMonitor health, ILogger<AvailabilityMonitor> log)
     {
+        _health = health;
         (_outages, _brief, _lastAvailable, _time, _jobs, _log) = (outages, brief, lastAvailable, time, jobs, log);
         _probes = time is JumpGuardedClock ? [.. probes] : [];
         (_recoveryPoint, _atStartup) = (recoveryPoint, journal.Database.Read(RecoveryPoint.Read));
@@ -140,6 +147,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
     {
         _brief.Observe();
         var cause = OutageCause.Store;
+        _tested = HealthComponent.Journal;
         try
         {
             var register = await _outages.Read();
@@ -147,13 +155,14 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
             _current = _current with { VerifiedAt = since, Register = register, LostSince = LostSince };
             foreach (var probe in _probes)
             {
-                cause = probe.Cause;
+                (cause, _tested) = (probe.Cause, probe.Part);
                 await probe.Run();
             }
 
-            cause = OutageCause.Store;
+            (cause, _tested) = (OutageCause.Store, HealthComponent.Journal);
             await MarkAvailable(since);
             _loggedCause = null;
+            _health.ReportOutage(null);
         }
         catch (Exception e)
         {
@@ -171,7 +180,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
         {
             // Test that the disk is writable by saving the time when the platform was last available, unchanged. That
             // time must not advance until the outage is recorded in the journal.
-            await _lastAvailable.Write(since);
+            await SaveLastAvailable(since);
             var outage = LostSince is { } lost
                 ? new ServiceOutage(OutageCause.Down, lost, ServiceOutage.Later(now, lost)) { IsRestore = true }
                 : new ServiceOutage(failure ?? OutageCause.Frozen, since, now);
@@ -186,12 +195,20 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
 
         if (_lastWritten != now)
         {
-            await _lastAvailable.Write(now);
+            await SaveLastAvailable(now);
             _lastWritten = now;
         }
 
         _current = new(now, null, register);
         await _recoveryPoint.Advance(now);
+    }
+
+    private async Task SaveLastAvailable(DateTimeOffset at)
+    {
+        _tested = HealthComponent.Disk;
+        _lastAvailable.WriteFile(at);
+        _tested = HealthComponent.Journal;
+        await _lastAvailable.WriteShared(at);
     }
 
     private async Task MarkUnavailable(OutageCause cause, Exception error)
@@ -203,6 +220,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
             Unavailable(_log, cause, error.Message);
         }
 
+        _health.ReportOutage(HasOngoingOutage ? _tested : null);
         if (_time is JumpGuardedClock && current.Register.Ongoing is null && Now - current.VerifiedAt >= ShortestOutage)
         {
             // Try to record the outage's start in the journal. A failure is harmless: the time at which the platform

@@ -35,11 +35,15 @@ internal sealed class LastAvailableTimeStore(string path, IDatabases databases)
     }
 
     /// <summary>Replaces the file atomically, so that a crash leaves the old or the new time.</summary>
-    public async Task Write(DateTimeOffset at)
+    public void WriteFile(DateTimeOffset at)
     {
         using var file = AtomicFile.Beside(path);
         file.Stream.Write(Encoding.UTF8.GetBytes(UtcTime.Format(at)));
         file.Commit(path, flushToDisk: false);
+    }
+
+    public async Task WriteShared(DateTimeOffset at)
+    {
         if (_shared is not null)
         {
             await _shared.WriteAsync(connection => connection.RunAsync(

@@ -1,8 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Documents;
+using Trading.Grains.House;
 using Trading.Grains.Outages;
 using Trading.Proofs.Primitives;
 using Trading.Silo.Clocks;
+using Trading.Silo.Health;
 using Trading.Silo.Journal;
 using Trading.Silo.Outboxes;
 using Trading.Silo.Schedules;
@@ -22,12 +24,18 @@ public static class OutageSetup
         .AddSingleton(node => new LastAvailableTimeStore(
             Path.Combine(node.GetRequiredService<SiloOptions>().Data, "auctions.alive"), node.GetRequiredService<IDatabases>()))
         .AddSingleton<ClockJumpConfirmation>()
-        .AddProbe(OutageCause.Clock, node => Task.Run(() =>
+        .AddProbe(OutageCause.Clock, HealthComponent.Clock, node => Task.Run(() =>
             node.GetRequiredService<ClockJumpConfirmation>().Require((JumpGuardedClock)node.GetRequiredService<TimeProvider>())))
-        .AddProbe(OutageCause.Store, node => PostgresReplication.Probe(node.GetRequiredService<SqlJournal>().Database))
-        .AddProbe(OutageCause.Store, node => node.GetRequiredService<SqlJournal>().ProbeWrite())
-        .AddProbe(OutageCause.Store, async node => await node.GetRequiredService<IDocumentStore>().CheckAvailability(CancellationToken.None))
-        .AddProbe(OutageCause.SigningKey, _ => Task.FromResult(signer.Sign("availability probe"u8)))
+        .AddProbe(OutageCause.Store, HealthComponent.Disk, node =>
+            node.GetRequiredService<DiskHealthCheck>().Probe.RunIfSuspect())
+        .AddProbe(OutageCause.Store, HealthComponent.Journal, node =>
+            PostgresReplication.Probe(node.GetRequiredService<SqlJournal>().Database))
+        .AddProbe(OutageCause.Store, HealthComponent.Journal, node =>
+            node.GetRequiredService<SqlJournal>().ProbeWrite())
+        .AddProbe(OutageCause.Store, HealthComponent.Documents, node =>
+            node.GetRequiredService<IDocumentStore>().CheckAvailability(CancellationToken.None).AsTask())
+        .AddProbe(OutageCause.SigningKey, HealthComponent.Signing, _ =>
+            Task.FromResult(signer.Sign("availability probe"u8)))
         .AddSingleton<RecoveryPointWriter>()
         .AddSingleton<OutageLog>()
         .AddSingleton<BriefOutageTracker>()
@@ -57,9 +65,13 @@ public static class OutageSetup
             .ConfigureHttpClient(http => http.Timeout = AvailabilityMonitor.ShortestOutage);
         return services
             .AddSingleton(node => ActivatorUtilities.CreateInstance<OriginProbe>(node, address))
-            .AddProbe(OutageCause.Frozen, node => node.GetRequiredService<OriginProbe>().Run());
+
+            // Health stays good, or a load balancer that polls it would never bring the node back.
+            .AddProbe(OutageCause.Frozen, part: null, node => node.GetRequiredService<OriginProbe>().Run());
     }
 
-    internal static IServiceCollection AddProbe(this IServiceCollection services, OutageCause cause, Func<IServiceProvider, Task> test) =>
-        services.AddSingleton(node => new AvailabilityProbe(cause, () => test(node)));
+    internal static IServiceCollection AddProbe(
+        this IServiceCollection services, OutageCause cause, HealthComponent? part,
+        Func<IServiceProvider, Task> test) =>
+        services.AddSingleton(node => new AvailabilityProbe(cause, part, () => test(node)));
 }

@@ -31,5 +31,9 @@ internal sealed class RecoveryPointWriter(SqlJournal journal, CommandSequencer s
         _written = until;
         Writing = journal.Database.WriteAsync(connection => RecoveryPoint.Advance(connection, until));
         await Writing.WaitAsync(LongestWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (Writing.IsFaulted)
+        {
+            journal.NoteWriteFailure();
+        }
     }
 }

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.Documents;
+using Trading.Grains.House;
 using Trading.Grains.Outages;
 using Trading.Grains.Revocations;
 using Trading.Grains.Shell;
@@ -30,6 +31,8 @@ public static class RevocationSetup
             provider.GetRequiredService<IConsistentQuery<RegisteredCrlPoints>>(), provider.GetRequiredService<ILogger<CrlRefreshService>>()));
         services.AddSingleton<ICertificateRevocations>(provider => provider.GetRequiredService<CrlRefreshService>());
         services.AddHostedService(provider => provider.GetRequiredService<CrlRefreshService>());
-        return services.AddProbe(OutageCause.Store, node => node.GetRequiredService<CrlRefreshService>().EnsureLoaded());
+        return services.AddProbe(
+            OutageCause.Store, HealthComponent.Certificates,
+            node => node.GetRequiredService<CrlRefreshService>().EnsureLoaded());
     }
 }

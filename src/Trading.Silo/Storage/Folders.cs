@@ -8,6 +8,15 @@ internal static class Folders
 {
     private const int ReadOnly = 0;
 
+    /// <summary>Writes and flushes a file that is deleted at once, to test that its folder can be written.</summary>
+    public static void WriteTestFile(string path, byte[] bytes)
+    {
+        using var file = new FileStream(
+            path, FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
+        file.Write(bytes);
+        file.Flush(flushToDisk: true);
+    }
+
     /// <summary>Creates a folder that only the server's user can access.</summary>
     public static string Create(string path)
     {

@@ -296,7 +296,9 @@ public abstract class BackupTests : IDisposable
 
         await checker.Run(default);
         Assert.Equal(digests.ToHashSet(), ActivatorUtilities.CreateInstance<DocumentIntegrityScanner>(node.Services).Damaged.ToHashSet());
-        Assert.Equal(HealthStatus.Degraded, (await new DocumentsHealthCheck(store, checker).CheckHealthAsync(new())).Status);
+        Assert.Equal(
+            HealthStatus.Degraded,
+            (await new DocumentsHealthCheck(store, checker, new DocumentOptions()).CheckHealthAsync(new())).Status);
         Assert.Equal(digests.ToHashSet(), CentreBackup.Make(options, _folder.File("later"), TimeProvider.System).Lost.ToHashSet());
         Assert.Equal([false, false, false, false], (await DamagedFileRepair.Run(options, _folder.File("later"))).Select(one => one.IsRepaired));
 

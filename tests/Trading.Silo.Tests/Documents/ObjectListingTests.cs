@@ -31,7 +31,7 @@ public sealed class ObjectListingTests
         </ListBucketResult>
         """;
 
-    private static ObjectStore StoreAt(SimulatedHttpService service)
+    internal static ObjectStore StoreAt(SimulatedHttpService service)
     {
         var access = Path.GetTempFileName();
         File.WriteAllText(access, "test-id\ntest-secret\n");

@@ -30,6 +30,19 @@ public abstract class SharedDocumentStorageTests : IDisposable
     public void Dispose() => _stores.Dispose();
 
     [StoreFact]
+    public async Task A_write_probe_leaves_no_file()
+    {
+        using var store = Open(_storage.Word);
+        await StoreDocument(store, Bytes(1));
+
+        await store.Probe.Run();
+        store.Probe.NoteFailure();
+        await store.Probe.Run();
+
+        Assert.Single(_storage.Files());
+    }
+
+    [StoreFact]
     public async Task A_storage_outage_loses_no_document_and_leaves_no_deleted_file_behind()
     {
         var (kept, destroyed, begun) = (Bytes(1), Bytes(2), Bytes(3));

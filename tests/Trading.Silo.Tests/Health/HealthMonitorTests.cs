@@ -4,6 +4,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Grains.House;
 using Trading.Proofs.Primitives;
+using Trading.Silo.Clocks;
 using Trading.Silo.Health;
 
 namespace Trading.Silo.Tests.Health;
@@ -31,6 +32,17 @@ public sealed class HealthMonitorTests : IDisposable
         Assert.Equal([], await FailedComponents(host));
         Assert.True(MonitorOf(host).GetHealth().IsServing);
         await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task No_component_is_good_before_its_first_check()
+    {
+        using var host = BuildNode(new JumpGuardedClock(TimeProvider.System));
+        Assert.All(MonitorOf(host).GetHealth().Parts, part => Assert.Equal(ComponentHealthState.Strained, part.State));
+
+        await MonitorOf(host).Refresh(default);
+
+        Assert.Contains(new(HealthComponent.Documents, ComponentHealthState.Good), MonitorOf(host).GetHealth().Parts);
     }
 
     [Theory]
@@ -75,13 +87,18 @@ public sealed class HealthMonitorTests : IDisposable
 
     private async Task<IHost> StartNode()
     {
+        var host = BuildNode(TimeProvider.System);
+        await host.StartAsync();
+        return host;
+    }
+
+    private IHost BuildNode(TimeProvider time)
+    {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Logging.ClearProviders();
         builder.Services.AddKeyedSingleton<ISm2PrivateKey>(SiloSetup.LogKey, Sm2PrivateKey.FromScalar([.. new byte[31], 7]));
-        builder.Services.AddTradingSilo(new SiloOptions { Data = _folder.Path });
-        var host = builder.Build();
-        await host.StartAsync();
-        return host;
+        builder.Services.AddSingleton(time).AddTradingSilo(new SiloOptions { Data = _folder.Path });
+        return builder.Build();
     }
 
     private sealed class FakeNodeStatus(ReadModelState model) : INodeStatusProvider

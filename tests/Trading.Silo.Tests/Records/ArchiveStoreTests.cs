@@ -49,9 +49,10 @@ public sealed class ArchiveStoreTests : IDisposable
         var (local, remote) = (new LastAvailableTimeStore(_stores.File("auctions.alive"), _stores.Databases), new LastAvailableTimeStore(_other.File("auctions.alive"), again));
         Assert.Null(remote.Read());
         var at = DateTimeOffset.FromUnixTimeMilliseconds(1_800_000_000_123);
-        await local.Write(at);
+        local.WriteFile(at);
+        await local.WriteShared(at);
         Assert.Equal(at, remote.Read());
-        await remote.Write(at.AddSeconds(1));
+        await remote.WriteShared(at.AddSeconds(1));
         Assert.Equal(at.AddSeconds(1), local.Read());
     }
 

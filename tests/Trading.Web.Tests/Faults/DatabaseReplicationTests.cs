@@ -21,7 +21,7 @@ public sealed class DatabaseReplicationTests
         SetSynchronousReplica(primary, "replica1");
         await WaitForHealth(host, HealthStatus.Healthy);
         replica.Kill();
-        await WaitForHealth(host, HealthStatus.Degraded, "not connected");
+        await WaitForHealth(host, HealthStatus.Unhealthy, "not connected");
         SetSynchronousReplica(primary, "");
         await WaitForHealth(host, HealthStatus.Degraded, "not synchronous");
     }

@@ -109,8 +109,10 @@ public interface IDocumentStore
     /// <exception cref="InvalidDataException">The stored document is lost or damaged.</exception>
     ValueTask<byte[]?> ReadHeader(Digest digest, int bytes, CancellationToken cancellation = default);
 
-    /// <summary>Checks that documents can currently be found and read.</summary>
-    /// <exception cref="IOException">The underlying storage is unreachable.</exception>
+    /// <summary>
+    /// Checks that documents can be found and read, and after a failed write, that they can be stored.
+    /// </summary>
+    /// <exception cref="IOException">The underlying storage is unreachable, full or read-only.</exception>
     ValueTask CheckAvailability(CancellationToken cancellation = default);
 
     /// <summary>Destroys a document: a withdrawn or replaced sealed bid.</summary>

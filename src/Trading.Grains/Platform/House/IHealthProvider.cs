@@ -21,7 +21,8 @@ public sealed record HealthView(bool IsServing, ImmutableArray<ComponentHealth> 
     /// opening needs.
     /// </summary>
     public ComponentHealthState Openings =>
-        IsUnchecked ? ComponentHealthState.Strained : Parts.Where(one => one.Part != HealthComponent.Recordings).Max(one => one.State);
+        Parts.Where(one => one.Part != HealthComponent.Recordings).Select(one => one.State)
+            .Append(IsUnchecked ? ComponentHealthState.Strained : ComponentHealthState.Good).Max();
 
     /// <summary>Whether the first check since startup has yet to run.</summary>
     public bool IsUnchecked { get; init; }
@@ -35,10 +36,10 @@ public enum HealthComponent
     /// <summary>The data directory can be written, and has room.</summary>
     Disk,
 
-    /// <summary>The journal responds.</summary>
+    /// <summary>The journal can be read and written.</summary>
     Journal,
 
-    /// <summary>The document store responds, and no document is known to be damaged.</summary>
+    /// <summary>The document store can be read and written, and no document is known to be damaged.</summary>
     Documents,
 
     /// <summary>The public log responds, and publishes its batches on time.</summary>
