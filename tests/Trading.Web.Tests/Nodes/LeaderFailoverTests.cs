@@ -1,4 +1,5 @@
 using Trading.Client;
+using Trading.Silo.Leases;
 using Trading.Silo.Tests.Storage;
 using Trading.Web.Tests.Support;
 
@@ -82,6 +83,20 @@ public sealed class LeaderFailoverTests : IDisposable
 
         async Task AssertStartFails(string expectedMessage, params string[] settings) =>
             Assert.Contains(expectedMessage, (await Assert.ThrowsAsync<InvalidDataException>(() => new StandbyNode([.. settings, "--Centre:TestCa=true"], host.Clock).Run())).Message, StringComparison.Ordinal);
+    }
+
+    [PostgresFact]
+    public async Task A_standby_with_metrics_learns_of_a_lost_race_only_where_it_can_join_the_winner()
+    {
+        var database = PostgresServer.NewSchema();
+        await using var winner = await CentreHost.StartNew("--database", database, SharedStorageSetting);
+        CopyKeys(winner.Data);
+        string[] settings =
+            [.. Settings(database), "--Centre:TestCa=true", $"--Telemetry:MetricsToken={new string('t', 40)}"];
+
+        await using var loser = CentreHostBuilder.Build(settings, isJoined: false, winner.Clock, _ => { });
+
+        Assert.Throws<LeaseHeldException>(() => CentreHostBuilder.ValidateServices(loser));
     }
 
     private static Task<StandbyNode?> Started(StandbyNode standby, bool isLeader) => Task.FromResult(

@@ -45,7 +45,8 @@ internal static class TelemetrySetup
             return;
         }
 
-        app.Services.GetRequiredService<NodeTelemetry>();
+        // The gauges need the stores, and opening those takes the lease, which a standby may still lose to another.
+        app.Lifetime.ApplicationStarted.Register(() => app.Services.GetRequiredService<NodeTelemetry>());
         if (options.MetricsToken.Length > 0)
         {
             var expected = Encoding.UTF8.GetBytes($"Bearer {options.MetricsToken}");
