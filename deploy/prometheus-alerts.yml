@@ -12,6 +12,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} does not respond."}
+      - alert: TradingJoinedNodeUnhealthy
+        expr: max by (node, part) (trading_node_health{job="trading"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.part }} needs attention on {{ $labels.node }}; that node's log gives the cause."}
       - alert: TradingOpeningsBlocked
         expr: max by (part) (trading_health{job="trading"}) == 2
         for: 1m

@@ -24,6 +24,7 @@ tests:
     input_series:
       - {series: 'trading_health{job="trading", part="documents"}', values: 1 0x8 2x5}
       - {series: 'trading_faults_total{job="trading", code="StoreFailed"}', values: 0 1x8 7+6x5}
+      - {series: 'trading_node_health{job="trading", node="b", part="disk"}', values: 0x6 2x7}
     promql_expr_test:
       # Neither the unchecked state at startup nor one error is an alert.
       - {expr: &any 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 0m, exp_samples: []}
@@ -33,3 +34,4 @@ tests:
         exp_samples:
           - {labels: '{alertname="TradingCannotStore"}', value: 1}
           - {labels: '{alertname="TradingRequestsFailing"}', value: 1}
+          - {labels: '{alertname="TradingJoinedNodeUnhealthy"}', value: 1}

@@ -150,10 +150,11 @@ public static class SiloSetup
         services.AddSingleton<ClockOffsetMonitor>();
         services.AddSingleton<IClockOffsetMonitor>(provider => provider.GetRequiredService<ClockOffsetMonitor>());
         services.AddHostedService(provider => provider.GetRequiredService<ClockOffsetMonitor>());
-        services.AddNodeHealth();
+        services.AddNodeHealth(options);
         services.AddSingleton(provider => new NodeTelemetry(
             provider.GetRequiredService<IMeterFactory>(), provider.GetRequiredService<IHealthProvider>(), provider.GetRequiredService<INodeStatusProvider>(),
-            provider.GetRequiredService<IClockOffsetMonitor>(), provider.GetRequiredService<LogPublisher>()));
+            provider.GetRequiredService<IClockOffsetMonitor>(), provider.GetRequiredService<LogPublisher>(),
+            provider.GetService<ClusterHealth>()));
         services.AddSubscriber<TimerScheduler>();
         services.AddSingleton<FollowUpTimers>();
         services.AddSingleton<ITimerScheduler>(provider => provider.GetRequiredService<TimerScheduler>());
@@ -173,6 +174,7 @@ public static class SiloSetup
         services.AddSingleton<IAtRestKey>(_ => DataKeyFile.Open(StorageCompletenessCheck.DataKeyOf(options.Data)));
         services.AddJournal(options);
         services.AddJoinedFileWork();
+        services.AddJoinedHealth(options);
         services.AddSingleton(options.Lease);
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<LeaderMonitor>(provider, options.MachineTime));
         services.AddHostedService(provider => provider.GetRequiredService<LeaderMonitor>());

@@ -1,11 +1,13 @@
 using Trading.Application.Parties;
 using Trading.Grains.Evaluations;
+using Trading.Grains.House;
 using Trading.Silo;
 using Trading.Silo.Auctions;
 using Trading.Silo.Engines;
 using Trading.Silo.Leases;
 using Trading.Silo.Tendering.Clearings;
 using Trading.Web.Auctions;
+using Trading.Web.Platform.Api;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Platform.Rooms;
 using Trading.Web.Tendering.Scans;
@@ -58,6 +60,14 @@ internal static class JoinedNodeSetup
         app.MapAuctionRooms();
         app.MapPublicLivePages();
         var (monitor, proxy) = (app.Services.GetRequiredService<LeaderMonitor>(), app.Services.GetRequiredService<LeaderProxy>());
-        app.Map("/{**rest}", http => proxy.Forward(http, monitor.Last?.Address ?? join, monitor.Change));
+        var health = app.Services.GetRequiredService<IHealthProvider>();
+        app.Map("/{**rest}", Forward);
+
+        // A node that cannot work reports itself. Otherwise its health is that of the leader, which it depends on.
+        app.MapGet("/api/health", http => health.GetHealth() is { IsServing: false } own
+            ? HealthApi.ResultOf(own).ExecuteAsync(http)
+            : Forward(http));
+
+        Task Forward(HttpContext http) => proxy.Forward(http, monitor.Last?.Address ?? join, monitor.Change);
     }
 }

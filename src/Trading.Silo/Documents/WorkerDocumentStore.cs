@@ -29,6 +29,12 @@ internal sealed class WorkerDocumentStore : IDisposable
 
     public IJobDocuments BeginJob() => new JobDocuments(this);
 
+    public async Task ProbeWrite(byte[] bytes)
+    {
+        await _files.Contains(default(Digest).ToString());
+        await _files.ProbeWrite(bytes);
+    }
+
     public void Dispose() => _index.Close();
 
     private async ValueTask<DocumentKeys> Keys() => _keys ??= await _index.ReadKeys();

@@ -15,7 +15,7 @@ namespace Trading.Silo.Health;
 /// </summary>
 internal sealed partial class HealthMonitor(
     HealthCheckService checks, IOptions<HealthCheckServiceOptions> registered, JobScheduler jobs, TimeProvider time,
-    ILogger<HealthMonitor> log)
+    ILogger<HealthMonitor> log, ClusterHealth? cluster = null)
     : BackgroundService, IHealthProvider
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -58,6 +58,7 @@ internal sealed partial class HealthMonitor(
     {
         var report = await checks.CheckHealthAsync(cancellation).ConfigureAwait(false);
         _last = ViewOf(_last.Parts.Select(before => Update(before, report.Entries[before.Part.ToString()])));
+        await (cluster?.Share(GetHealth()) ?? Task.CompletedTask).WaitAsync(cancellation).ConfigureAwait(false);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>

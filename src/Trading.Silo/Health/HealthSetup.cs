@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using Trading.Grains.House;
 using Trading.Grains.Openings;
 using Trading.Proofs.Certificates;
+using Trading.Silo.FileWork;
 using Trading.Silo.Subscriptions;
 using Trading.Silo.Tendering.Openings;
 
@@ -11,11 +12,9 @@ namespace Trading.Silo.Health;
 
 public static class HealthSetup
 {
-    internal static void AddNodeHealth(this IServiceCollection services)
+    internal static void AddNodeHealth(this IServiceCollection services, SiloOptions options)
     {
-        services.AddSingleton<DiskHealthCheck>();
-        services.AddHealthCheck<DiskHealthCheck>(HealthComponent.Disk);
-        services.AddHealthCheck<JournalHealthCheck>(HealthComponent.Journal);
+        services.AddCommonHealth(options);
         services.AddHealthCheck<DocumentsHealthCheck>(HealthComponent.Documents);
         services.AddHealthCheck<LogHealthCheck>(HealthComponent.Log);
         services.AddHealthCheck<ClockHealthCheck>(HealthComponent.Clock);
@@ -24,13 +23,23 @@ public static class HealthSetup
         services.AddHealthCheck<JobsHealthCheck>(HealthComponent.Jobs);
         services.AddHealthCheck<DatabasesHealthCheck>(HealthComponent.Databases);
         services.AddHealthCheck<BackupHealthCheck>(HealthComponent.Backup);
-        services.AddSingleton<HealthMonitor>();
-        services.AddSingleton<IHealthProvider>(provider => provider.GetRequiredService<HealthMonitor>());
-        services.AddHostedService(provider => provider.GetRequiredService<HealthMonitor>());
+    }
 
-        // Turn off the framework's health check logging, which would write a stack trace on every run. HealthMonitor
-        // logs each change instead.
-        services.AddLogging(logging => logging.AddFilter(typeof(HealthCheckService).Namespace, LogLevel.None));
+    /// <summary>Adds the checks of a node that is not the leader.</summary>
+    internal static void AddJoinedHealth(this IServiceCollection services, SiloOptions options)
+    {
+        services.AddCommonHealth(options);
+        services.AddSingleton<JoinedDocumentsHealthCheck>();
+        services.AddHealthCheck<JoinedDocumentsHealthCheck>(HealthComponent.Documents);
+        services.AddOptions<HealthCheckServiceOptions>().PostConfigure<IServiceProvider>((checks, node) =>
+        {
+            var usesDocuments = options.Lease.Standby || node.GetService<FileWorkSharing>() is { IsEnabled: true };
+            if (!usesDocuments)
+            {
+                checks.Registrations.Remove(
+                    checks.Registrations.Single(check => check.Name == nameof(HealthComponent.Documents)));
+            }
+        });
     }
 
     /// <summary>Adds the checks that need the centre's keys and tenders.</summary>
@@ -53,5 +62,25 @@ public static class HealthSetup
             ActivatorUtilities.GetServiceOrCreateInstance<T>(provider), provider.GetRequiredService<SiloOptions>().MachineTime));
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             part.ToString(), provider => provider.GetRequiredKeyedService<IHealthCheck>(part), failureStatus: null, tags: null));
+    }
+
+    private static void AddCommonHealth(this IServiceCollection services, SiloOptions options)
+    {
+        if (options.Database is not null)
+        {
+            services.AddSingleton<NodeReportStore>();
+            services.AddSingleton<ClusterHealth>();
+        }
+
+        services.AddSingleton<DiskHealthCheck>();
+        services.AddHealthCheck<DiskHealthCheck>(HealthComponent.Disk);
+        services.AddHealthCheck<JournalHealthCheck>(HealthComponent.Journal);
+        services.AddSingleton<HealthMonitor>();
+        services.AddSingleton<IHealthProvider>(provider => provider.GetRequiredService<HealthMonitor>());
+        services.AddHostedService(provider => provider.GetRequiredService<HealthMonitor>());
+
+        // Turn off the framework's health check logging, which would write a stack trace on every run. HealthMonitor
+        // logs each change instead.
+        services.AddLogging(logging => logging.AddFilter(typeof(HealthCheckService).Namespace, LogLevel.None));
     }
 }

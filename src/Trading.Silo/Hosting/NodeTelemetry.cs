@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using Trading.Grains.House;
 using Trading.Grains.Supervision;
+using Trading.Silo.Health;
 using Trading.Silo.Log;
 
 namespace Trading.Silo.Hosting;
@@ -15,7 +16,9 @@ public sealed class NodeTelemetry
 {
     private static readonly ActivitySource Steps = new(SharedTelemetry.Name);
 
-    internal NodeTelemetry(IMeterFactory meters, IHealthProvider health, INodeStatusProvider nodeStatus, IClockOffsetMonitor clock, LogPublisher publisher)
+    internal NodeTelemetry(
+        IMeterFactory meters, IHealthProvider health, INodeStatusProvider nodeStatus, IClockOffsetMonitor clock,
+        LogPublisher publisher, ClusterHealth? cluster)
     {
         var meter = meters.Create(SharedTelemetry.Name);
         meter.CreateObservableGauge(
@@ -23,6 +26,17 @@ public sealed class NodeTelemetry
             () => health.GetHealth().Parts.Select(
                 part => new Measurement<int>((int)part.State, new KeyValuePair<string, object?>("part", SharedTelemetry.NameOf(part.Part)))),
             description: "0 works, 1 works and should be looked at, 2 does not work.");
+        meter.CreateObservableGauge(
+            "trading.node.health",
+            () =>
+                from report in cluster?.Others ?? []
+                where !report.IsLeader
+                from part in report.Parts
+                group part.State by (report.Node, part.Part) into states
+                select new Measurement<int>(
+                    (int)states.Max(),
+                    new("node", states.Key.Node), new("part", SharedTelemetry.NameOf(states.Key.Part))),
+            description: "The health that each joined node reports, with the values of trading.health.");
         meter.CreateObservableGauge(
             "trading.disk.room", () => (int)nodeStatus.GetStatus().Room, description: "0 below 20 GB, 1 below 100, 2 below 500, 3 more, 4 unknown.");
         meter.CreateObservableGauge(

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Trading.Grains.House;
 using Trading.Silo.Engines;
 using Trading.Silo.Storage;
 
@@ -10,7 +11,8 @@ namespace Trading.Silo.Leases;
 /// it stops the application, so that the node restarts as the leader.
 /// </summary>
 public sealed partial class LeaderMonitor(
-    IDatabases databases, LeaseOptions options, TimeProvider machineTime, IHostApplicationLifetime application, ILogger<LeaderMonitor> logger)
+    IDatabases databases, LeaseOptions options, TimeProvider machineTime, IHostApplicationLifetime application,
+    IHealthProvider health, ILogger<LeaderMonitor> logger)
     : BackgroundService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
@@ -50,7 +52,9 @@ public sealed partial class LeaderMonitor(
                     await Interlocked.Exchange(ref _change, new CancellationTokenSource()).CancelAsync().ConfigureAwait(false);
                 }
 
-                if (options.Standby && seen is { IsOver: true } && machineTime.GetElapsedTime(since) > options.Beats)
+                // A standby that cannot work lets a healthy one go first.
+                var delay = health.GetHealth().IsServing ? options.Beats : options.Beats + options.Lasts;
+                if (options.Standby && seen is { IsOver: true } && machineTime.GetElapsedTime(since) > delay)
                 {
                     LeaderLeaseExpired(logger, seen.Machine, seen.Ends);
                     ClusterMembership.EvictLeaders(databases, seen.Number);

@@ -57,6 +57,12 @@ public sealed class NodeLease : IDisposable
     /// <summary>Completes when a heartbeat or a rejected write shows that another node has the lease.</summary>
     internal Task Lost => _number.Lost;
 
+    /// <summary>
+    /// Whether renewals leave the lease expired, so that a standby takes it. Until one does, this node stays the
+    /// leader.
+    /// </summary>
+    internal bool IsOffered { get; set; }
+
     /// <summary>Takes the lease of a data directory and of the databases that belong to it.</summary>
     /// <param name="directory">The data directory.</param>
     /// <param name="databases">The centre's databases.</param>
@@ -122,9 +128,10 @@ public sealed class NodeLease : IDisposable
             // A lost renewal only shortens the lease. Waiting for a failed replica would let it expire, although no
             // other node could work either.
             await _database.SkipReplica(connection);
+            var ends = await _database.Now(connection, _machineTime) + _options.Lasts;
             return await connection.RunAsync(
                 "update lease set expires_at = @ends where node = @node",
-                ("@ends", (await _database.Now(connection, _machineTime) + _options.Lasts).ToUnixTimeMilliseconds()),
+                ("@ends", IsOffered ? 0 : ends.ToUnixTimeMilliseconds()),
                 ("@node", Node));
         }).ConfigureAwait(false) == 1;
         if (!isOurs)

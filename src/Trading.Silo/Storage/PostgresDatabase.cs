@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Globalization;
 using Npgsql;
 using Trading.Silo.Engines;
+using Trading.Silo.Health;
 using Trading.Silo.Leases;
 using Trading.Silo.Snapshots;
 
@@ -27,7 +28,8 @@ internal sealed class PostgresDatabase : Database
     private const string LeaderLockKey = "hashtextextended(current_schema() || ' lead', 0)";
 
     /// <summary>The stores that any node may write to, without holding the leader lease.</summary>
-    private static readonly string[] UnfencedStores = [NodeLease.Store, MembershipSchema.Store, SnapshotTable.Store];
+    private static readonly string[] UnfencedStores =
+        [NodeLease.Store, MembershipSchema.Store, SnapshotTable.Store, NodeReportStore.Store];
 
     /// <summary>
     /// Admits the lock's holder and the next writer. The others wait without a connection, so that a busy store cannot

@@ -101,6 +101,27 @@ public sealed class JoinedNodeTests
         Assert.Contains("TryAgain", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
+    [PostgresFact]
+    public async Task A_joined_node_reports_the_leaders_health_until_its_own_disk_fails()
+    {
+        var database = PostgresServer.NewSchema();
+        await using var host = await CentreHost.StartNew("--database", database, "--ForwardedHeaders_Enabled=true");
+        await using var node = await Join(host, database);
+        using var http = new HttpClient { BaseAddress = new Uri(node.Urls.First()) };
+        var address = new Uri("api/health", UriKind.Relative);
+        Assert.Contains("\"signing\"", await http.GetStringAsync(address), StringComparison.Ordinal);
+
+        Directory.CreateDirectory(Path.Combine(host.Data, "joined", "health.tmp"));
+
+        var report = await Eventually.WaitFor("the node reports itself", async () =>
+        {
+            using var response = await http.GetAsync(address);
+            return response.StatusCode == HttpStatusCode.ServiceUnavailable
+                ? await response.Content.ReadAsStringAsync() : null;
+        });
+        Assert.Contains("\"disk\":\"down\"", report, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Joining_requires_a_shared_database() => Assert.Throws<UnusableDatabaseException>(
         () => CentreHostBuilder.Build(["--join", "http://127.0.0.1:1"], TimeProvider.System));

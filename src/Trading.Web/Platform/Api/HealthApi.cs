@@ -7,13 +7,14 @@ namespace Trading.Web.Platform.Api;
 /// <summary>The health endpoint: overall status for load balancers, and each component's status for operators.</summary>
 internal sealed class HealthApi(IHealthProvider monitor) : IApiService
 {
-    public Task<IResult> Health(ApiRequestContext call)
+    public Task<IResult> Health(ApiRequestContext call) => Task.FromResult(ResultOf(monitor.GetHealth()));
+
+    public static IResult ResultOf(HealthView health)
     {
-        var health = monitor.GetHealth();
         var parts = health.Parts.ToImmutableSortedDictionary(
             part => SharedTelemetry.NameOf(part.Part), part => $"{part.State}".ToLowerInvariant(), StringComparer.Ordinal);
-        return Task.FromResult(ApiResults.Json(
+        return ApiResults.Json(
             new Health(health.IsServing ? "serving" : "unavailable") { Parts = parts, Openings = $"{health.Openings}".ToLowerInvariant() },
-            health.IsServing ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable));
+            health.IsServing ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
     }
 }
