@@ -15,6 +15,8 @@ internal static class ClusterMembership
 {
     private const string LeaderPrefix = "leader-";
 
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(5);
+
     public static void UseDatabaseMembership(this ISiloBuilder silo)
     {
         silo.Services.AddOptions<Orleans.Configuration.SiloOptions>().Configure<IServiceProvider>((options, services) =>
@@ -24,6 +26,10 @@ internal static class ClusterMembership
                 options.SiloName = LeaderName(lease.Number);
             }
         });
+
+        // A starting silo must reach every other one that has not missed three heartbeats. With Orleans' default of 30
+        // seconds, a dead worker would delay a takeover by a minute and a half.
+        silo.Configure<ClusterMembershipOptions>(options => options.IAmAliveTablePublishTimeout = HeartbeatInterval);
         silo.UseAdoNetClustering((OptionsBuilder<AdoNetClusteringSiloOptions> options) =>
             options.Configure<IDatabases, IServiceProvider>((clustering, databases, services) =>
             {
