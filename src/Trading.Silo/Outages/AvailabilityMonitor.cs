@@ -95,6 +95,9 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
 
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(_time.GetUtcNow().ToUnixTimeMilliseconds());
 
+    public bool HasPassedInOutage(DateTimeOffset deadline) =>
+        HasOngoingOutage && _current.VerifiedAt < deadline && deadline <= Now;
+
     /// <summary>
     /// Updates <see cref="Current"/> with an availability check that starts after this call. Concurrent callers share
     /// one check.

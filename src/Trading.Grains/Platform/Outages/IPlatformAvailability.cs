@@ -7,4 +7,7 @@ namespace Trading.Grains.Outages;
 public interface IPlatformAvailability
 {
     bool HasOngoingOutage { get; }
+
+    /// <summary>Whether a deadline has passed during the ongoing outage, and so has not taken effect.</summary>
+    bool HasPassedInOutage(DateTimeOffset deadline) => false;
 }

@@ -1,4 +1,5 @@
 using Trading.Application.Platform;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Api;
@@ -6,9 +7,17 @@ using Trading.Web.Platform.Api;
 namespace Trading.Web.Tendering.Tenders;
 
 /// <summary>Serves a tender's public view and the caller's own view.</summary>
-internal sealed class TenderApi(IGrainFactory grains) : IApiService
+internal sealed class TenderApi(IGrainFactory grains, IPlatformAvailability availability) : IApiService
 {
-    public async Task<IResult> View(ApiRequestContext call) => ApiResults.Json(await Find(call));
+    public async Task<IResult> View(ApiRequestContext call)
+    {
+        // The tender records the hold only when the outage has ended, but clients must not take bidding for closed.
+        var view = await Find(call);
+        var willBeHeld = view is { Schedule: { } schedule, IsDeadlineSuspended: false }
+            && view.Lots.Any(lot => lot.Stage is LotStage.Bidding or LotStage.Closed)
+            && availability.HasPassedInOutage(schedule.Deadline);
+        return ApiResults.Json(willBeHeld ? view with { IsDeadlineHeld = true } : view);
+    }
 
     public async Task<IResult> Opening(ApiRequestContext call)
     {

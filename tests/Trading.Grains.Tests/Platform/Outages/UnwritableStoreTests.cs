@@ -44,6 +44,9 @@ public sealed class UnwritableStoreTests : IAsyncLifetime
         _node.Clock.Advance(TimeSpan.FromMinutes(2));
         await _node.Check();
         AssertOnlyDown(HealthComponent.Documents);
+        DateTimeOffset[] deadlines =
+            [TestTenderTerms.Deadline.AddSeconds(-3), _node.Clock.Now, _node.Clock.Now.AddTicks(1)];
+        Assert.Equal([false, true, false], deadlines.Select(_node.Get<IPlatformAvailability>().HasPassedInOutage));
 
         Directory.Move(Uploads + ".away", Uploads);
         Assert.Equal(OutageCause.Store, Assert.Single((await _node.Check()).Register.Recent).Outage.Cause);
