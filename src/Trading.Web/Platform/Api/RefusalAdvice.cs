@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Trading.Client.Messages;
 using Trading.Grains.Shell;
-using Trading.Web.Platform.OpenApi;
 
 namespace Trading.Web.Platform.Api;
 
@@ -17,7 +16,7 @@ internal static partial class RefusalAdvice
     /// </summary>
     public static NextAction? Of(Refusal refusal)
     {
-        if (RefusalCodes.Catalog.Find(refusal.Code)?.Advice is { } advice)
+        if (DeclaredRefusals.Catalog.Find(refusal.Code)?.Advice is { } advice)
         {
             return new(advice.Chinese, advice.English);
         }

@@ -1,7 +1,4 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
-using Trading.Application.Platform;
-using Trading.Grains.Shell;
 using Trading.Web.Platform.Api;
 
 namespace Trading.Web.Platform.OpenApi;
@@ -13,13 +10,6 @@ internal static class RefusalCodes
 {
     public const string Name = "RefusalCode";
 
-    private static readonly Lazy<RefusalCatalog> Declared = new(() => new(
-        typeof(Refusal).Assembly, Assembly.Load("Trading.Silo"), typeof(ApiRefusals).Assembly,
-        typeof(RefusalCodes).Assembly));
-
-    /// <summary>Every refusal that the API can return.</summary>
-    public static RefusalCatalog Catalog => Declared.Value;
-
     public static JsonObject Schema() => new()
     {
         ["type"] = "string",
@@ -29,5 +19,6 @@ internal static class RefusalCodes
             .Select(same => KeyValuePair.Create($"{same.Key}", (JsonNode?)OpenApiSchemaBuilder.StringArray(same)))),
     };
 
-    private static IEnumerable<string> All() => Catalog.All.Select(definition => definition.Refusal.Code);
+    private static IEnumerable<string> All() =>
+        DeclaredRefusals.Catalog.All.Select(definition => definition.Refusal.Code);
 }

@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Api;
-using Trading.Web.Platform.OpenApi;
 
 namespace Trading.Web.Tests.Platform.Api;
 
@@ -22,7 +21,7 @@ public sealed class RefusalAdviceTests
     public void Every_conflict_refusal_has_specific_advice_instead_of_the_generic_text()
     {
         var generic = RefusalAdvice.Of(TenderRefusal.TooManyCustodyTests with { Code = "Unlisted" });
-        Refusal[] all = [.. RefusalCodes.Catalog.All.Select(definition => definition.Refusal)];
+        Refusal[] all = [.. DeclaredRefusals.Catalog.All.Select(definition => definition.Refusal)];
 
         Assert.Contains(all, refusal => refusal.Code == "DepositIsFrozen");
         Assert.All(all, refusal => Assert.False(RefusalAdvice.Of(refusal) == generic, $"{refusal.Code} needs advice: {refusal.Chinese}"));

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Trading.Application.Platform;
 using Trading.Grains.Shell;
+using Trading.Web.Platform.Api;
 using Trading.Web.Platform.OpenApi;
 using Trading.Web.Tests.Released;
 
@@ -13,10 +14,10 @@ public sealed partial class RefusalDeclarationTests
     private const string TableHead = "| Returned | Instead of | Codes |\n|---|---|---|\n";
 
     private static readonly RefusalDefinition[] Exceptions =
-        [.. RefusalCodes.Catalog.All.Where(one => one.Status != (int)one.Kind).DistinctBy(one => one.Refusal.Code)];
+        [.. DeclaredRefusals.Catalog.All.Where(one => one.Status != (int)one.Kind).DistinctBy(one => one.Refusal.Code)];
 
     [Fact]
-    public void Declarations_of_one_code_agree() => Assert.Empty(RefusalCodes.Catalog.All
+    public void Declarations_of_one_code_agree() => Assert.Empty(DeclaredRefusals.Catalog.All
         .GroupBy(one => one.Refusal.Code)
         .Where(same => same.DistinctBy(one => (one.Kind, one.Status, one.Advice)).Count() > 1)
         .Select(same => same.Key));
@@ -32,7 +33,7 @@ public sealed partial class RefusalDeclarationTests
             .Select(field => ((Refusal)field.GetValue(null)!).Code).ToList();
 
         Assert.Contains("UploadUnknown", codes);
-        Assert.All(codes, code => Assert.NotNull(RefusalCodes.Catalog.Find(code)));
+        Assert.All(codes, code => Assert.NotNull(DeclaredRefusals.Catalog.Find(code)));
     }
 
     [Fact]
