@@ -2,7 +2,7 @@
 import type { Told } from './finding';
 
 /** The major and minor version of this build. A test compares it with the server's. */
-const ownVersion: readonly [number, number] = [1, 5];
+const ownVersion: readonly [number, number] = [1, 6];
 
 /** Returns the request to upgrade, or null if this verifier knows the archive's version. */
 export async function upgradeRequest(file: Blob): Promise<Told | null> {
