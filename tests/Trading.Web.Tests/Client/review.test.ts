@@ -5,7 +5,7 @@ import type { Typed } from '../../../src/Trading.Web/Tendering/Evaluations/typed
 import type { Row, WorksheetData } from '../../../src/Trading.Web/Tendering/Evaluations/worksheet-data';
 
 const digest = '00'.repeat(32);
-const row: Row = { id: 'unsigned', group: '', label: '', find: '', notes: [], flags: [], checked: [0], facts: [] };
+const row: Row = { id: 'unsigned', group: '', label: '', find: '', notes: [], flags: [], checked: [0, 1], facts: [] };
 const data: WorksheetData = { command: 'review_bids', scope: '', bidders: 'A', offset: 0, pageSize: 50, names: [], rows: [row], isByItem: false };
 
 test('a row confirmed before a refill does not pass the new bid', () => {
@@ -16,6 +16,14 @@ test('a row confirmed before a refill does not pass the new bid', () => {
   assert.deepEqual([0, 1].map((bid) => refilled.state(row, bid).kind), ['pass', 'open']);
   refilled.confirm(row);
   assert.equal(refilled.state(row, 1).kind, 'pass');
+});
+
+test('confirming a row passes only the bids that a check examined', () => {
+  const partly = { ...row, checked: [1] };
+  const sheet = new ReviewSheet({ ...data, bidders: 'A B', rows: [partly] }, new Map<string, string>() as unknown as Typed);
+  sheet.confirm(partly);
+
+  assert.deepEqual([0, 1].map((bid) => sheet.state(partly, bid).kind), ['open', 'pass']);
 });
 
 test('a flagged cell passes only with a reason of its own', () => {
