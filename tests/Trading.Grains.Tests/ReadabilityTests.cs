@@ -12,6 +12,8 @@ public sealed class ReadabilityTests
     private const int MaxConditionals = 2;
     private const int MaxColumns = 160;
 
+    private static readonly CSharpParseOptions WithoutXmlComments = new(documentationMode: DocumentationMode.None);
+
     [Fact]
     public void The_source_has_no_chain_of_three_conditionals_and_no_line_over_160_columns()
     {
@@ -23,7 +25,8 @@ public sealed class ReadabilityTests
             select $"{Path.GetRelativePath(SourceFolder(), file)}:{fault}";
 
         Assert.Contains(files, file => Path.GetFileName(file) == "TenderPreconditions.cs");
-        Assert.Empty(faults.ToList());
+        var report = string.Join('\n', faults);
+        Assert.True(report.Length == 0, report);
     }
 
     [Theory]
@@ -46,7 +49,7 @@ public sealed class ReadabilityTests
     private static IEnumerable<string> FaultsIn(string code)
     {
         var text = SourceText.From(code);
-        var root = CSharpSyntaxTree.ParseText(text).GetRoot();
+        var root = CSharpSyntaxTree.ParseText(text, WithoutXmlComments).GetRoot();
         var chains = root.DescendantNodes().OfType<ConditionalExpressionSyntax>()
             .Where(conditional => CountConditionals(conditional) > MaxConditionals)
             .Select(chain => $"{text.Lines.IndexOf(chain.SpanStart) + 1}: use guard clauses or a switch expression");

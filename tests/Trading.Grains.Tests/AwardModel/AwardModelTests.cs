@@ -50,6 +50,7 @@ public sealed class AwardModelTests(ITestOutputHelper output)
     [InlineData("procurement Publish Award UpholdComplaint SignOnPaper", "bypassed an upheld ruling")]
     [InlineData("procurement Publish Award Draft Sign Sign Pay PassOver", "while its contract was live")]
     [InlineData("procurement Publish Award Wait:0:4 WinnerRefuses Award", "no objection period")]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void The_simulation_detects_known_unlawful_outcomes_under_rules_revision_6_but_not_under_the_current_rules(string text, string violation)
     {
         var sequence = SimulationStepSequence.Parse(text);
@@ -64,6 +65,7 @@ public sealed class AwardModelTests(ITestOutputHelper output)
     [InlineData("works+hearing Publish Wait Award OpenHearing:0:11 AnswerHearing:0:1 PassOver", "passed over on the tenderee's word")]
     [InlineData("works+hearing Publish Wait Award WinnerRefuses OrderReevaluation:0:420 Evaluate Publish Wait Award", "had left won")]
     [InlineData("works+hearing Publish Wait Award Draft Sign Sign OpenHearing:0:5 AnswerHearing:0:1 Pay", "contractor was found guilty")]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void The_simulation_detects_findings_without_consequences_under_rules_revision_10(string text, string violation)
     {
         var sequence = SimulationStepSequence.Parse(text);
@@ -121,6 +123,7 @@ public sealed class AwardModelTests(ITestOutputHelper output)
     [InlineData("works+limit+screening Publish Publish:1 PassOver:0:1")]
     [InlineData("procurement+cascade+rate+reserved Publish Publish:1 PassOver:0:1 PassOver:0:1")]
     [InlineData("negotiation+limit+rate Publish Publish:1 PassOver:0:1 Publish PassOver:0:1")]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Tenders_with_optional_terms_run_to_completion_and_their_archives_pass_verification(string text) =>
         Action_sequences_that_exposed_past_bugs_no_longer_break_any_invariant(text);
 

@@ -12,6 +12,7 @@ using Trading.Proofs.Records;
 namespace Trading.Grains.Tests.Records;
 
 /// <summary>An archive includes the CAs' CRLs, so that revocation can be checked offline.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class ArchiveRevocationTests
 {
     private static readonly DateTimeOffset Before = TestParticipants.ValidFrom.AddDays(1);

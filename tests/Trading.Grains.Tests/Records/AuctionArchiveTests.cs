@@ -14,6 +14,7 @@ namespace Trading.Grains.Tests.Records;
 /// Tests that a genuine auction archive passes verification. Each verifier check is also tested with a forged archive,
 /// signed with the centre's own keys, and must be the first check to fail.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class AuctionArchiveTests
 {
     private static readonly AuctionArchiveFixture Sold = AuctionArchiveFixture.Sold;

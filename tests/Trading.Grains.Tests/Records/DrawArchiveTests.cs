@@ -15,6 +15,7 @@ namespace Trading.Grains.Tests.Records;
 /// Tests that a genuine draw archive verifies, both before and after the list of experts is decrypted. Each archive
 /// check also has a forged archive, signed with the centre's own keys, on which it must be the first check to fail.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class DrawArchiveTests
 {
     private static readonly int[] NameChecks = [22, 23, 24, 25, 26, 31];

@@ -16,6 +16,7 @@ namespace Trading.Grains.Tests.Records;
 /// Tests that genuine public and restricted archives of a framework agreement pass verification. Each verification
 /// check also has a forged archive, for which it must be the first check to fail.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class FrameworkArchiveTests
 {
     /// <summary>What each check proves, for docs/reference/checks.md.</summary>

@@ -19,6 +19,7 @@ namespace Trading.Grains.Tests.Records;
 /// Tests that a genuine archive passes verification for every method of selecting an agency. Each verification check
 /// also has a forged archive, which that check must be the first to reject.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class SelectionArchiveTests
 {
     internal static readonly Story ByQuotes = Opened(Closed(TermsOf(SelectionMode.LowestQuote), 4_000, 3_000, 9_000_000, 5_000));

@@ -22,6 +22,7 @@ public sealed class NextActorTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Every_state_of_an_honest_run_names_somebody_whose_action_is_accepted(string name)
     {
         var (tried, random) = (new HashSet<PendingTask>(), new Random(1));

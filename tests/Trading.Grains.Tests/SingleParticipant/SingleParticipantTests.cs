@@ -15,6 +15,7 @@ public sealed class SingleParticipantTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void An_honest_run_reaches_the_right_outcome_and_its_archives_verify(string name)
     {
         var scenario = Scenario.Of(name);
@@ -56,6 +57,7 @@ public sealed class SingleParticipantTests(ITestOutputHelper output)
     [InlineData("winner", "procurement-forgery tenderee; publish_candidates#1 open_hearing bidder=B ground=Upheld")]
     [InlineData("deposit", "works-excuse A; open_hearing#1 answer_hearing")]
     [InlineData("winner", "procurement-forgery other-bureau; open_hearing#1 decide_hearing is_established=False")]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void A_sequence_that_steered_the_result_under_earlier_rules_no_longer_does(string kind, string text)
     {
         Assert.Equal(kind, Judge(text, SteerableRevision)?.Kind);

@@ -16,6 +16,7 @@ namespace Trading.Grains.Tests.Shell;
 /// <summary>
 /// A state restored from a snapshot must be complete and behave like the state built from the events.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class StateJsonTests
 {
     [Fact]

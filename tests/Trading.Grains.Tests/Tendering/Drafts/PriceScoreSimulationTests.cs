@@ -3,6 +3,7 @@ using static Trading.Grains.Tests.Drafts.DraftFixture;
 
 namespace Trading.Grains.Tests.Drafts;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class PriceScoreSimulationTests
 {
     private const string Formula = "K = draw(1%; 2%; 3%)\n基准价 = mean(有效报价) × (1 − K)";

@@ -13,6 +13,7 @@ namespace Trading.Grains.Tests.Evaluations;
 /// Tests partial re-evaluation, in which the same committee reconsiders only the items and bids named in the
 /// re-evaluation order. All other results stay as they were.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class PartialReevaluationTests
 {
     private static readonly Actor Tenderee = TestParticipants.Tenderee.As(Role.Tenderee);

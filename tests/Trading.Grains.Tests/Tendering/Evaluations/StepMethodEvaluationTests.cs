@@ -12,6 +12,7 @@ using static Trading.Grains.Tests.Tenders.Support.OptionalTermsFixture;
 namespace Trading.Grains.Tests.Evaluations;
 
 /// <summary>A committee evaluates by steps. Bids are named A to E and priced in units of 10,000 yuan.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class StepMethodEvaluationTests
 {
     private const string Nearest = "stage detailed_review|let score = 100 - abs(quoted - benchmark) / 100000|rank score down";

@@ -11,6 +11,7 @@ using static Trading.Grains.Tests.Tenders.Support.AwardSteps;
 namespace Trading.Grains.Tests.Tenders;
 
 /// <summary>Tests that a finding has all its consequences. Revision 10 is the last one under which it had not.</summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class HearingFindingTests
 {
     private static readonly AnswerHearing _admit = new(TestTenderTerms.Lot, 1, Admits: true, "属实");

@@ -13,6 +13,7 @@ namespace Trading.Grains.Tests.Tenders;
 /// Lots that end with a shortlist: prequalification (资格预审), the first stage of a two-stage tender, and framework
 /// admission.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class ShortlistTests
 {
     private static readonly DetermineShortlist Determination = new(TestTenderTerms.Lot);

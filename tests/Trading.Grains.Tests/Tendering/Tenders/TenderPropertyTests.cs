@@ -41,6 +41,7 @@ public sealed class TenderPropertyTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void The_public_view_can_be_built_after_applying_any_event_at_any_stage()
     {
         foreach (var stage in _stages.Skip(1))
@@ -66,6 +67,7 @@ public sealed class TenderPropertyTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Every_event_of_a_complete_tender_changes_the_state()
     {
         var state = Tender.Initial(TestTenderTerms.Id.Value);
@@ -78,6 +80,7 @@ public sealed class TenderPropertyTests
     }
 
     [Fact]
+    [Trait(TestTier.Name, TestTier.Standard)]
     public void Deciding_any_command_at_any_stage_is_deterministic_and_never_throws()
     {
         var commands = GoldenTenderSamples.Commands.SelectMany(command => Enum.GetValues<Role>().Select(role => (command, role))).ToArray();

@@ -18,6 +18,7 @@ namespace Trading.Grains.Tests.Tenders;
 /// Tests the limit on how many lots a bidder may win, which is one in these tests. Lot 1 ranks the bidders A, B, C, D,
 /// and lot 2 ranks them A, C, B, D.
 /// </summary>
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class LotLimitTests
 {
     private static readonly TenderScenario _nonCascading = Evaluated(new(1, EvaluatedTenderBuilder.Lots, AfterDropOut.OthersStand));

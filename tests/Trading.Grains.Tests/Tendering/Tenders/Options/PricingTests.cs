@@ -12,6 +12,7 @@ using static Trading.Grains.Tests.Tenders.Support.OptionalTermsFixture;
 
 namespace Trading.Grains.Tests.Tenders;
 
+[Trait(TestTier.Name, TestTier.Standard)]
 public sealed class PricingTests
 {
     [Fact]
