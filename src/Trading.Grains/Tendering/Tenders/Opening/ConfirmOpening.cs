@@ -61,15 +61,19 @@ public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Cert
     private static string? FindFailureArticle(Tender tender, Lot lot)
     {
         var opened = lot.Opening!.Verdicts!.Verdicts.Count(verdict => verdict.IsOpened);
+        var minimum = ProcurementMethodDefinition.Of(tender) is { HasTalks: true } or { Shortlists: not null }
+            ? MinimumSupplierRules.FewestResponses(tender, lot)
+            : MinOpenedBids;
+
         // The minimum number of opened bids does not apply to the second-envelope opening, because the evaluation
         // committee decides how many bids reach that opening.
-        return opened < (ProcurementMethodDefinition.Of(tender) is { HasTalks: true } or { Shortlists: not null }
-            ? MinimumSupplierRules.FewestResponses(tender, lot)
-            : MinOpenedBids)
-            && lot is { Terms.FewOpened: FewOpened.Retender, Opening.Stage: not OpeningStage.Second }
-                ? "docs/specification.md 开启少于三家"
-            : !EvaluatedBidSelector.BeforeCommittee(tender, lot).Any() ? "招标投标法 第四十二条"
-            : null;
+        var failsBelowMinimum = lot is { Terms.FewOpened: FewOpened.Retender, Opening.Stage: not OpeningStage.Second };
+        if (failsBelowMinimum && opened < minimum)
+        {
+            return "docs/specification.md 开启少于三家";
+        }
+
+        return EvaluatedBidSelector.BeforeCommittee(tender, lot).Any() ? null : "招标投标法 第四十二条";
     }
 
     private static bool IsSignedBy(LotCommandContext act, Digest recordDigest, Role role) =>

@@ -18,10 +18,21 @@ public sealed record SignDecisionReport(LotId Lot, PartyId Winner) : LotCommand(
         && MemberOf(lot, actor) is { } member && !HasSigned(lot, member)
             ? new(lot.Id, "sign_decision_report", null, null, lot.Terms!.Decision!.Basis) : null;
 
-    internal override Decision<TenderEvent> Decide(LotCommandContext act) =>
-        MemberOf(act.Lot, act.Actor) is not { } member ? TermsRefusal.NotPanelMember
-        : act.Lot.Award.Decided?.Winner != Winner || HasSigned(act.Lot, member) ? TermsRefusal.PanelStepOther
-        : new DecisionReportSigned(act.Id, Winner, member) { At = act.At, By = act.Actor };
+    internal override Decision<TenderEvent> Decide(LotCommandContext act)
+    {
+        if (MemberOf(act.Lot, act.Actor) is not { } member)
+        {
+            return TermsRefusal.NotPanelMember;
+        }
+
+        var namesDecidedWinner = act.Lot.Award.Decided?.Winner == Winner;
+        if (!namesDecidedWinner || HasSigned(act.Lot, member))
+        {
+            return TermsRefusal.PanelStepOther;
+        }
+
+        return new DecisionReportSigned(act.Id, Winner, member) { At = act.At, By = act.Actor };
+    }
 
     private static int? MemberOf(Lot lot, Actor actor) =>
         lot.Panels.Deciders.Index().Where(one => actor.Is(one.Item)).Select(one => (int?)(one.Index + 1)).FirstOrDefault();
