@@ -207,6 +207,9 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>An answer upholds only objections that it answers, whatever else its list of numbers contains.</summary>
     public bool ChecksEveryUpheldNumber => revision >= 13;
 
+    /// <summary>A forfeitable deposit that the tenderee releases waits for the supervisor's answer.</summary>
+    public bool HoldsWaivedDeposits => revision >= 13;
+
     /// <summary>Only a direct selection names its agency in advance.</summary>
     public bool RefusesChoiceOutsideDirectSelection => revision >= 13;
 
@@ -313,6 +316,27 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// member's change does not count when the same committee re-evaluates.
     /// </summary>
     public bool MajoritySettlesScores => edition >= 12;
+
+    /// <summary>A majority can overturn one member's act, and the report lists such acts.</summary>
+    public bool MajorityOverturnsActs => edition >= 13;
+
+    /// <summary>A report from which a majority dissents has no effect.</summary>
+    public bool DiscardsDissentedReport => edition >= 13;
+
+    /// <summary>A figure or a decision on a correction lapses if it needed a replaced member's vote.</summary>
+    public bool VotesLapseWithMember => edition >= 13;
+
+    /// <summary>Typed figures keep the benchmark within the ceiling, and exclude no bidder unheard.</summary>
+    public bool ChecksFigures => edition >= 13;
+
+    /// <summary>A bid that is rejected over its bidder's answer about its price still counts in the benchmark.</summary>
+    public bool KeepsBenchmark => edition >= 13;
+
+    /// <summary>A result whose first place depends on one person's act waits for the supervisor.</summary>
+    public bool HoldsDecisiveActs => edition >= 13;
+
+    /// <summary>A direct appointment of experts is reported, and is either approved or raises an alert.</summary>
+    public bool ReportsAppointments => edition >= 13;
 
     /// <summary>Reports and notices print the quoted price beside a corrected one.</summary>
     public bool PrintsQuotedPrices => edition >= 12;

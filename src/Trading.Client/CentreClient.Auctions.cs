@@ -44,13 +44,17 @@ public sealed partial class CentreClient
     public Task<AuctionActions> AuctionActions(AuctionId auction, CancellationToken cancellation = default) =>
         Send<AuctionActions>(HttpMethod.Get, $"api/auctions/{auction}/hand", null, cancellation);
 
-    /// <summary>Signs the auction's current terms. Called by the centre's staff or the seller.</summary>
+    /// <summary>
+    /// Signs the terms that await the caller: those of a proposed supplementary notice, which the seller's signature
+    /// publishes, or else the current ones. Called by the centre's staff or the seller.
+    /// </summary>
     /// <exception cref="CentreRefusedException">The server refused the command.</exception>
-    public async Task<ActAnswer> SignTerms(AuctionId auction, CancellationToken cancellation = default) => await Execute(
-        auction,
-        new SignTerms(
-            SignConsent(RecordSubject.Auction, auction.Value, (await Auction(auction, cancellation)).Terms.ToDigest())),
-        cancellation: cancellation);
+    public async Task<ActAnswer> SignTerms(AuctionId auction, CancellationToken cancellation = default)
+    {
+        var terms = (await AuctionActions(auction, cancellation)).ProposedTerms ?? (await Auction(auction, cancellation)).Terms;
+        return await Execute(
+            auction, new SignTerms(SignConsent(RecordSubject.Auction, auction.Value, terms.ToDigest())), cancellation: cancellation);
+    }
 
     /// <summary>
     /// Countersigns, as a bidder, the server's statement of how the auction ended, after bidding time has run out.

@@ -116,7 +116,7 @@ internal sealed class DemoCommittee(TenderId tender, LotId lot, IReadOnlyList<Ce
     {
         var room = await chair.Evaluation(tender, lot);
         if (room.Corrected.FirstOrDefault(one => one.Answer == CorrectionAnswer.None
-            && !room.Clarifications.Any(asked => asked.Corrected == one.Price && asked.Bidder == one.Bidder)) is { } corrected)
+            && !room.Clarifications.Any(asked => asked.IsVoid is null && asked.Corrected == one.Price && asked.Bidder == one.Bidder)) is { } corrected)
         {
             await chair.AskClarification(
                 tender, lot, corrected.Bidder, $"贵方报价前后不一致，按招标文件修正为 {corrected.Price} 元，请书面确认（测试要求）。", TimeSpan.FromHours(1),
@@ -124,8 +124,14 @@ internal sealed class DemoCommittee(TenderId tender, LotId lot, IReadOnlyList<Ce
             return;
         }
 
+        if (room.Unheard is [var unheard, ..])
+        {
+            await chair.AskClarification(tender, lot, unheard, "请就评标委员会核对的事项作出书面说明（测试要求）。", TimeSpan.FromHours(1));
+            return;
+        }
+
         var bidder = room.LowPrices.Select(finding => finding.Bidders[0])
-            .First(one => !room.Clarifications.Any(asked => asked.AboutPrice == true && asked.Bidder == one));
+            .First(one => !room.Clarifications.Any(asked => asked is { IsVoid: null, AboutPrice: true } && asked.Bidder == one));
         await chair.AskClarification(
             tender, lot, bidder, "贵方报价明显低于其他投标，请书面说明理由并提供成本依据（测试要求）。", TimeSpan.FromHours(1), aboutPrice: true);
     }

@@ -9,7 +9,7 @@ using Trading.Grains.Tenders;
 
 namespace Trading.Application.Deposits;
 
-/// <summary>The deposit tasks of tenderees and bidders: forfeitures and extensions of guarantees.</summary>
+/// <summary>The deposit tasks of tenderees, supervisors and bidders: forfeitures and extensions of guarantees.</summary>
 internal sealed class DepositInbox(
     ISupervisedTenders tenders, ILedgerIndex ledgers, LotDepositReader deposits, IGrainFactory grains,
     IBidderTenderFilter index) : IInboxSource, INextStepSource
@@ -20,15 +20,46 @@ internal sealed class DepositInbox(
         return
         [
             .. visitor.Is(side) ? await Decisions(visitor.Id, side, ledgers.Active) : [],
+            .. visitor.Is(Role.Supervisor) ? await Waivers(visitor.As(Role.Supervisor), ledgers.Active) : [],
             .. visitor.Is(Role.Bidder) ? await Extensions(visitor.Id) : [],
             .. visitor.Is(Role.Bidder) ? await Forfeitures(visitor.As(Role.Bidder), cancellation) : [],
         ];
     }
 
-    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner) =>
-        owner.Role is Role.Tenderee or Role.Agency && tender.Lots.Any(lot => lot.Stage >= LotStage.Opened)
-            ? await Decisions(owner.Party, owner.Role, ledgers.Active.Where(listed => listed.Tender == tender.Id))
-            : [];
+    public async Task<IEnumerable<InboxItem>> Of(TenderView tender, Actor owner)
+    {
+        var isOpened = tender.Lots.Any(lot => lot.Stage >= LotStage.Opened);
+        var own = ledgers.Active.Where(listed => listed.Tender == tender.Id);
+        return owner.Role switch
+        {
+            Role.Tenderee or Role.Agency when isOpened => await Decisions(owner.Party, owner.Role, own),
+            Role.Supervisor when isOpened => await Waivers(owner, own),
+            _ => [],
+        };
+    }
+
+    /// <summary>Returns the releases of forfeitable deposits that wait for the supervisor.</summary>
+    private async Task<List<InboxItem>> Waivers(Actor supervisor, IEnumerable<LedgerIndexEntry> lots)
+    {
+        var (found, running) = (new List<InboxItem>(), tenders.All.ToDictionary(tender => tender.Id));
+        foreach (var listed in lots)
+        {
+            if (listed is { Tender: { } tender, Lot: { } lot } && running.GetValueOrDefault(tender)?.Lots[lot].Stage is not < LotStage.Opened
+                && await deposits.Ledger(listed.Key).View() is { Decisions.IsEmpty: false } ledger
+                && await deposits.BondsOf(tender, lot) is { } bonds
+                && LotDeposits.AwaitingSupervisor(bonds, ledger).Min(one => one.HeldUntil) is { } day
+                && await grains.GetGrain<ITenderGrain>(tender.Value).View() is { } view && TenderAccessRules.Supervises(view, supervisor))
+            {
+                found.Add(new InboxItem(
+                    "answer_waiver", Role.Supervisor, InboxSubject.OfTender(view), "答复保证金退还决定", $"/tenders/{tender}/lots/{lot}/deposits")
+                {
+                    Part = lot.Value, Button = "保证金缴纳情况", Due = BeijingDay.EndOf(day),
+                });
+            }
+        }
+
+        return found;
+    }
 
     private async Task<List<InboxItem>> Decisions(PartyId party, Role role, IEnumerable<LedgerIndexEntry> lots)
     {

@@ -15,7 +15,14 @@ namespace Trading.Client.Messages;
 /// <param name="SupervisorCertificate">PEM of the supervisor's encryption certificate.</param>
 /// <param name="Appointed">The reason for appointing experts directly; null if they were drawn.</param>
 public sealed record FormCommitteeRequest(
-    LotId Lot, ImmutableArray<CommitteeMember> Members, string AttestationCertificate, string SupervisorCertificate, string? Appointed = null);
+    LotId Lot, ImmutableArray<CommitteeMember> Members, string AttestationCertificate, string SupervisorCertificate, string? Appointed = null)
+{
+    /// <summary>
+    /// The id of the statutory ground for appointing experts directly. With it, they start once the supervisor has
+    /// approved. Without it, they start at once and the supervisor gets an alert.
+    /// </summary>
+    public string? Ground { get; init; }
+}
 
 /// <summary>
 /// Submits a member's sealed score sheet. The server checks that it is complete, without disclosing it.

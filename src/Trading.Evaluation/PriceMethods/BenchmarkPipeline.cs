@@ -145,8 +145,8 @@ internal static class BenchmarkPipeline
         bid is { Price: not null, IsOutsideBenchmark: false } && population switch
         {
             Population.AllOpened => true,
-            Population.Conforming => bid.Conforming,
-            _ => bid.Conforming && !IsAbove(bid, ceiling),
+            Population.Conforming => bid.Conforming || bid.IsRejectedLate,
+            _ => (bid.Conforming || bid.IsRejectedLate) && !IsAbove(bid, ceiling),
         };
 
     // Drops the outliers and the highest and lowest bids. Among equal prices, the bidder id decides which is reported

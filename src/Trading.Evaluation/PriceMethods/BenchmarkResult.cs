@@ -13,6 +13,9 @@ public sealed record BenchmarkBid(string Bidder, Money? Price, bool Conforming =
     /// Whether the bid is scored but left out of the benchmark calculation. See <see cref="BestBids"/>.
     /// </summary>
     internal bool IsOutsideBenchmark { get; init; }
+
+    /// <summary>Whether the bid was rejected late, so that it counts in the benchmark but gets no score.</summary>
+    internal bool IsRejectedLate { get; init; }
 }
 
 /// <summary>Whether a bid has a score, or why not.</summary>

@@ -18,12 +18,21 @@ internal static class BenchmarkScoring
             return new MethodResult([step], bids);
         }
 
-        var best = method.BestBids?.SelectFrom([.. bids.Where(bid => bid.Standing == BidStanding.Scored).Select(bid => points![bid.Bidder])]);
+        var late = RejectedLate(input);
+        var best = method.BestBids?.SelectFrom(
+        [
+            .. from bid in bids
+               where bid.Standing == BidStanding.Scored || (late.Contains(bid.Bidder) && points!.ContainsKey(bid.Bidder))
+               select points![bid.Bidder],
+        ]);
         return method.Parts is not { } parts ? Score(method, bids, input, best) : PricePartScoring.Of(parts, bids, input, (part, priced) =>
             part.PriceIn(input.CeilingParts) is var ceiling && ceiling is null && method.NeedsCeiling
                 ? throw new ArgumentException($"ceiling_parts: lacks {part.Part}, and the benchmark is made of it.", nameof(input))
                 : Score(method with { Parts = null, FullScore = part.Points }, priced, input with { Ceiling = ceiling }, best));
     }
+
+    private static HashSet<string> RejectedLate(MethodBids input) =>
+        [.. input.Bids.Where(bid => input.KeepsBenchmark && bid.RejectedLate).Select(bid => bid.Bidder)];
 
     private static MethodResult Score(BenchmarkMethod method, ImmutableArray<BidResult> bids, MethodBids input, HashSet<string>? best)
     {
@@ -45,12 +54,14 @@ internal static class BenchmarkScoring
             Bidders = input.Drawn.Bidders,
             Order = input.Drawn.Order,
         };
+        var late = RejectedLate(input);
         var result = method.Score(
             [
                 .. bids.Select(bid => new BenchmarkBid(
                     bid.Bidder, bid.Standing == BidStanding.NotPassed ? null : bid.Price, bid.Standing != BidStanding.NotConforming)
                 {
                     IsOutsideBenchmark = best?.Contains(bid.Bidder) == false,
+                    IsRejectedLate = late.Contains(bid.Bidder),
                 }),
             ],
             input.Ceiling, draw);

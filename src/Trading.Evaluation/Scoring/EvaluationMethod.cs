@@ -34,6 +34,13 @@ public abstract record EvaluationMethod
     public Mismatch Mismatch { get; init; } = Mismatch.Correct;
 
     /// <summary>
+    /// Whether a bid leaves the benchmark if it is rejected over a price correction or as below cost. By default it
+    /// stays, because its bidder answers when all prices are known.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AnswersMoveBenchmark { get; init; }
+
+    /// <summary>
     /// The thresholds for reviewing abnormally low prices. By default, government procurement uses the statutory
     /// thresholds and works tenders have no such review.
     /// </summary>

@@ -29,6 +29,13 @@ public sealed record MethodBids
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AlwaysDeductsDomestic { get; init; }
 
+    /// <summary>
+    /// Whether bids that were rejected late count in the benchmark of any method, and not only of one with a detailed
+    /// review. The default is false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool KeepsBenchmark { get; init; }
+
     /// <summary>The values that the committee established for a <see cref="StepMethod"/>; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<MethodFigure>? Figures { get; init; }

@@ -23,6 +23,9 @@ public static class MethodDescription
         .. method.Mismatch == Mismatch.Reject
             ? [new("报价前后不一致的投标不通过评审。", "A bid that contradicts itself about its price is not conforming.")]
             : Array.Empty<MethodSentence>(),
+        .. method.AnswersMoveBenchmark
+            ? [new("因不确认算术修正或者低于成本被否决的投标，按未通过初步评审重新计算基准价。", "A bid rejected over a correction or as below cost leaves the benchmark.")]
+            : Array.Empty<MethodSentence>(),
         .. DescribeEnvelopes(method),
         .. method.ScoredParts.IsEmpty ? Array.Empty<MethodSentence>() : [Parts(method.ScoredParts)],
         .. method.Benchmark is { } benchmark && !method.RanksByPriceAlone() ? BenchmarkDescription.Of(benchmark) : [],

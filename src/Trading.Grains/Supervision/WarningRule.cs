@@ -77,7 +77,7 @@ public sealed record WarningRule(
 {
     /// <summary>
     /// Whether the rule is about a past act. Its warning is recorded as an alert, which stays until the authority
-    /// concludes it. Other warnings end with their condition.
+    /// concludes it. Other warnings end with their condition, and are recorded then if they were red.
     /// </summary>
     public bool IsRecorded { get; init; }
 

@@ -27,6 +27,16 @@ internal sealed class LedgerForms(PageLocalizer t, string ledger)
         Confirmation = new(new(t["投标人"], deposit.Name), new(t["金额（元）"], $"{deposit.Amount}")),
     };
 
+    public CommandForm WaiverAnswer(BondSummary deposit) => new(
+        typeof(AnswerWaiver), TargetOf(Role.Supervisor), t["答复保证金退还决定"], "",
+        Verdict(
+            "is_approved", "处理结果", Yes(t["认可"], t["财务即可退还。"]), No(t["不予认可"], t["撤销退还决定，由招标人依法决定不予退还。"])),
+        Reason("理由"))
+    {
+        Button = t["签名并决定"], Fixed = new { deposit.Party }, Suffix = deposit.Party.Value, IsEmbedded = true,
+        Confirmation = new(new(t["投标人"], deposit.Name), new(t["金额（元）"], $"{deposit.Amount}")),
+    };
+
     public CommandForm Forfeiture(
         Role role, string lot, IEnumerable<BondSummary> deposits, IEnumerable<ForfeitureGround> grounds) => new(
         typeof(KeepDeposit), TargetOf(role), t["投标保证金不予退还"], "",

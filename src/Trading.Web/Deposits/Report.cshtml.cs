@@ -5,6 +5,7 @@ using Trading.Application.Parties;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Web.Platform.Identity;
 using Trading.Web.Tendering;
 
@@ -30,7 +31,8 @@ internal sealed class DepositReportModel(
     public GuaranteesViewModel? Guarantees { get; private set; }
 
     /// <summary>Whether the page offers an action that needs the signing key.</summary>
-    public bool NeedsKey => !ToKeep.IsEmpty || Guarantees?.Open.Any() == true || Guarantees?.Ledger.Claims.Any(claim => claim.Answer is null) == true;
+    public bool NeedsKey => !ToKeep.IsEmpty || !Waivers.IsEmpty
+        || Guarantees?.Open.Any() == true || Guarantees?.Ledger.Claims.Any(claim => claim.Answer is null) == true;
 
     public Role Role { get; private set; }
 
@@ -46,6 +48,9 @@ internal sealed class DepositReportModel(
     /// The former winners for whom the current user must still decide whether to forfeit or refund the deposit.
     /// </summary>
     public ImmutableArray<PartyId> Awaiting { get; private set; } = [];
+
+    /// <summary>The tenderee's releases that wait for the visitor's answer as supervisor.</summary>
+    public ImmutableArray<(ForfeitureDecision Decision, BondSummary Deposit)> Waivers { get; private set; } = [];
 
     /// <summary>Returns the part of a bidder's payments that can be forfeited.</summary>
     public BondSummary DepositOf(PartyId party) => new(party, NameOf(party), Guarantees!.Ledger.UsableOf(party));
@@ -67,6 +72,16 @@ internal sealed class DepositReportModel(
 
         Report = await ledger.Report([.. known.Where(bond => !bond.IsWithdrawn).Select(bond => bond.Bidder)]);
         await LoadPartyNames(known.Select(bond => bond.Bidder), cancellation);
+        if (visitor.Is(Role.Supervisor) && TenderAccessRules.Supervises(Tender, visitor.As(Role.Supervisor)))
+        {
+            var view = await ledger.View();
+            Waivers =
+            [
+                .. LotDeposits.AwaitingSupervisor(bonds, view)
+                    .Select(one => (one, new BondSummary(one.Party, NameOf(one.Party), view.UsableOf(one.Party)))),
+            ];
+        }
+
         if (bonds.Sides.Contains(visitor.Id) && visitor.Is(Role))
         {
             var view = await ledger.View();

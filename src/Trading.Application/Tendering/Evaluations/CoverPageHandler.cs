@@ -15,11 +15,15 @@ internal sealed class CoverPageHandler(IGrainFactory grains, OpenedBidFileReader
         var evaluation = await grains.GetGrain<ITenderGrain>(context.Key).EvaluationFor(request.Lot, context.Actor);
         if (evaluation is not { IsBlind: true } || request.Page is not { } page)
         {
-            return request;
+            return request with { IsUnreadable = null };
         }
 
         var part = evaluation.Readable().SelectMany(bid => bid.Parts).FirstOrDefault(one => one.Content == page.Content);
         var found = part is null ? null : await bidFiles.PageOf(part, page.Paper, page.Page, cancellation);
-        return request with { Page = found ?? page with { Content = default } };
+        return request with
+        {
+            Page = found ?? page with { Content = default },
+            IsUnreadable = found is { Page: null } && await bidFiles.IsUnreadable(part!, page.Paper, cancellation) ? true : null,
+        };
     }
 }

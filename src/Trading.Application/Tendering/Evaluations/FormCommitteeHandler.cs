@@ -35,6 +35,9 @@ internal sealed class FormCommitteeHandler(
             request.Lot, members, session, isBlind ? entropy.NewDigest() : null,
             await bidChecks.HasBill(context.Tender, request.Lot, cancellation), [.. drawn.Select(one => one.Certificate)],
             request.Appointed, Grains.Evaluations.Evaluation.LatestEdition, readers.IsEmpty ? null : readers,
-            [.. CommitteeDrawQuery.Of([.. draws.Select(DrawRoom.Of).OfType<DrawRoom>()])]);
+            [.. CommitteeDrawQuery.Of([.. draws.Select(DrawRoom.Of).OfType<DrawRoom>()])])
+        {
+            Ground = request.Ground,
+        };
     }
 }

@@ -194,9 +194,11 @@ internal static class TaskLabels
             { IsInEvaluation = true },
         new("question_review", "要求重新初步评审", "提出", "评审之后才发现否决的依据时使用；过半数评委提出的，重新初步评审，其他投标人的评分不变。")
             { IsInEvaluation = true },
+        new("support_motion", "表决个人作出的处理", "提交表决", "过半数评委同意的，撤销该项处理；已提交的评标报告作废，受影响的评审重新进行。")
+            { IsInEvaluation = true },
         new("find_score_abnormal", "认定评分畸高、畸低", "提交认定意见", "过半数评委认定一项主观评分畸高或者畸低的，按全体的中位数计分；本人也可以改向中位数。")
             { IsInEvaluation = true },
-        new("cover_page", "报告泄露身份的页面", "遮盖这一页", "立即对全体评委遮盖，不能收回。")
+        new("cover_page", "报告泄露身份的页面", "遮盖这一页", "一页立即对全体评委遮盖；遮盖整个文件须过半数评委同意。过半数评委或者监督人员可以撤销。")
             { IsInEvaluation = true },
         new("post_discussion", "评委讨论", "发言", "全体评委和监督人员都看得到，记入评标记录，不能撤回。")
             { IsInEvaluation = true },
@@ -235,6 +237,8 @@ internal static class TaskLabels
         new("answer_hearing", "陈述申辩", "去答复", "不认可或者逾期不答复的，由监督部门认定。")
             { Page = task => $"{task.LotAddress}/trouble#{task.Command}" },
         new("decide_hearing", "认定告知事项", "去办理", "核对双方的陈述和证据；认定之前，不递补，也不处置保证金。")
+            { Page = task => $"{task.LotAddress}/trouble#{task.Command}" },
+        new("answer_hold", "答复待核事项", "去办理", "一人的行为改变了第一名，或者专家是直接确定的；下一步等待监督人员答复。")
             { Page = task => $"{task.LotAddress}/trouble#{task.Command}" },
         new("confirm_winner", "确认采购结果", "去办理", "确认之后才公告结果；逾期不确认的，视同确定排名第一的候选人。")
             { IsOnTendereePage = true, Or = ["publish_candidates"] },

@@ -47,6 +47,11 @@ internal sealed class BidTable
             OpenPrices();
         }
 
+        if (Input.KeepsBenchmark && Method is StepMethod)
+        {
+            steps = DetailedReviewPlacement.AddTo(steps);
+        }
+
         // Translated steps run even without bids, because recorded results contain their empty price calculation.
         for (var at = 0; at < steps.Length && !IsWaiting && (Remaining.Count > 0 || steps[at].Source is null); at++)
         {

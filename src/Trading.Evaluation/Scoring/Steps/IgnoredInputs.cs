@@ -14,7 +14,7 @@ internal static class IgnoredInputs
             ("domestic", bids.Any(bid => bid.Domestic), policy is not null),
             ("deviations", bids.Any(bid => !bid.Deviations.IsEmpty), method is LowestEvaluatedPrice or TechnicalThenLowestPrice),
             ("parts", bids.Any(bid => !bid.Parts.IsEmpty), !method.ScoredParts.IsEmpty || method.CostReview is not null),
-            ("rejected_late", bids.Any(bid => bid.RejectedLate), steps?.LateGrounds is not null),
+            ("rejected_late", bids.Any(bid => bid.RejectedLate), steps?.LateGrounds is not null || input.KeepsBenchmark),
             ("received", input.Received is not null, steps?.Parsed.Reads(StepNames.Received) == true),
             ("drawn.coefficient", drawn.Coefficient is { Sign: not 0 }, method.Benchmark is not null),
             ("drawn.ceiling_weight", drawn.CeilingWeight is not null, method.Benchmark is not null),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Trading.Evaluation.Scoring;
 
@@ -18,9 +19,17 @@ public sealed record FigureRequest(FigureDefinition Figure, string? Bidder);
 /// <param name="Grades">The only permitted values; empty if any number is permitted.</param>
 public sealed record FigureDefinition(string Name, string Label, ImmutableArray<FigureGrade> Grades)
 {
-    /// <summary>Whether the value is one of the grades or, without grades, has up to 13 digits and 6 decimals.</summary>
+    /// <summary>The lowest permitted value; null if there is no limit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Rational? AtLeast { get; init; }
+
+    /// <summary>The highest permitted value; null if there is no limit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Rational? AtMost { get; init; }
+
+    /// <summary>Whether the value is one of the grades or else within the limits, with up to 13 digits and 6 decimals.</summary>
     public bool Allows(Rational value) => Grades.IsEmpty
-        ? Rational.Abs(value) < Rational.PowerOfTen(13) && value == value.HalfUp(6)
+        ? Rational.Abs(value) < Rational.PowerOfTen(13) && value == value.HalfUp(6) && !(value < AtLeast || value > AtMost)
         : Grades.Any(grade => grade.Value == value);
 
     /// <summary>Returns the value's grade, or else the number.</summary>
@@ -30,7 +39,10 @@ public sealed record FigureDefinition(string Name, string Label, ImmutableArray<
     {
         var subject = Label == Name ? Name : $"{Name}（{Label}）";
         var grades = string.Concat(Grades.Select(grade => $"，{grade.Label} 记 {grade.Value}"));
-        return new($"{subject}：用到时由评标委员会过半数认定{grades}", $"A majority of the committee establishes {Name} when it is needed");
+        var (chinese, english) = AtLeast is null ? ("", "") : ($"，须在 {AtLeast} 至 {AtMost} 之间", $", from {AtLeast} to {AtMost}");
+        return new(
+            $"{subject}：用到时由评标委员会过半数认定{grades}{chinese}",
+            $"A majority of the committee establishes {Name} when it is needed{english}");
     }
 }
 

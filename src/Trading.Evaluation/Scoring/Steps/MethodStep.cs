@@ -10,7 +10,7 @@ internal abstract record MethodStep
     public StepSource? Source { get; init; }
 
     /// <summary>The step's key in results.</summary>
-    protected string Id => FormattableString.Invariant($"line_{Source?.Number}");
+    public string Id => FormattableString.Invariant($"line_{Source?.Number}");
 
     protected virtual IEnumerable<FormulaNode> Expressions => [];
 

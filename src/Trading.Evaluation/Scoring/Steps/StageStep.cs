@@ -57,7 +57,7 @@ internal sealed record StageStep(MethodStage Stage) : MethodStep
 
     private static bool IsRejectedLate(BidTable table, BidRow row) =>
         row.Facts is { RejectedLate: true, Price: { } quoted } && !(quoted > table.Input.Ceiling)
-        && table.Method is StepMethod { LateGrounds: not null };
+        && table.Method is StepMethod method && (method.LateGrounds is not null || table.Input.KeepsBenchmark);
 
     private void RemoveLateRejections(BidTable table)
     {

@@ -45,6 +45,11 @@ public sealed record StepMethod : EvaluationMethod
     public bool ScoresBeforeDetailedReview => Parsed.Stages
         .SkipWhile(stage => stage != MethodStage.Scoring).Contains(MethodStage.DetailedReview);
 
+    /// <summary>Whether a bid needs scores to count in the benchmark; see <see cref="MethodBids.KeepsBenchmark"/>.</summary>
+    [JsonIgnore]
+    public bool ScoresBeforeBenchmark => DetailedReviewPlacement.AddTo(Parsed.Steps).OfType<StageStep>()
+        .SkipWhile(step => step.Stage != MethodStage.Scoring).Any(step => step.Stage == MethodStage.DetailedReview);
+
     /// <summary>Whether the method reads the bidders' declarations of their size.</summary>
     [JsonIgnore]
     public bool ReadsSupplierSize => Parsed.Reads(StepNames.SmallFirm) || Parsed.Reads(StepNames.SharedWithSmallFirm);
@@ -62,6 +67,27 @@ public sealed record StepMethod : EvaluationMethod
 
     /// <summary>Describes the key that <see cref="RankedBid.TieKey"/> refers to.</summary>
     public string DescribeRankKey(int index, bool inChinese) => Parsed.Steps.OfType<RankStep>().Single().Keys[index].Describe(inChinese);
+
+    /// <summary>Whether the step that excluded a bid reads one of the figures, directly or through other values.</summary>
+    /// <param name="exclusion">The bid's <see cref="BidResult.Exclusion"/>.</param>
+    /// <param name="figures">The names of the figures.</param>
+    public bool ExcludesBy(MethodSentence exclusion, IEnumerable<string> figures)
+    {
+        var typed = figures.Select(StepNames.InEnglish).ToHashSet();
+        foreach (var step in Parsed.Steps.Where(step => step.NamesRead().Any(typed.Contains) || typed.Contains(step.Id)))
+        {
+            if (step is LetStep value)
+            {
+                typed.Add(value.Name);
+            }
+            else if (step.Sentence() == exclusion)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Returns the first error in the name or the steps; null if there is none.</summary>
     public FormulaException? FindError()

@@ -121,7 +121,15 @@ internal static partial class StepParser
                 .Select(pair => new FigureGrade(pair[0], Number(pair[1]))),
         ];
         Unless(grades.DistinctBy(one => one.Value).Count() == grades.Length, "各等级的数值不得相同", "grades need different values");
-        return new FigureDefinition(parts[1], label ?? parts[1], grades);
+        var figure = new FigureDefinition(parts[1], label ?? parts[1], grades);
+        if (parts[3].Length == 0)
+        {
+            return figure;
+        }
+
+        var (low, high) = (Number(parts[3]), Number(parts[4]));
+        Unless(low < high, "下限须小于上限", "the lower limit must be below the upper one");
+        return figure with { AtLeast = low, AtMost = high };
     }
 
     private static ImmutableArray<StepKey> Keys(string text)
@@ -160,7 +168,7 @@ internal static partial class StepParser
     [GeneratedRegex(@"^([^ =]+) ?= ?(.+?)( within ([^ ]+) ([^ ]+))?\z")]
     private static partial Regex BlankSyntax();
 
-    [GeneratedRegex(@"^([^ =]+)(?: =((?: [^ :]+:[^ :]+)+))?\z")]
+    [GeneratedRegex(@"^([^ =]+)(?: =((?: [^ :]+:[^ :]+)+)| within ([^ ]+) ([^ ]+))?\z")]
     private static partial Regex FigureSyntax();
 
     [GeneratedRegex(@"^(.+) else (exclude|explain|fail)\z")]

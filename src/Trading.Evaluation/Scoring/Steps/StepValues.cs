@@ -181,7 +181,8 @@ internal sealed class StepValues : ExpressionEvaluator
         {
             var shown = figure.Allows(value)
                 ? figure.Format(value)
-                : throw new ArgumentException($"figures: {figure.Name} must be a listed grade, or have up to 13 digits and 6 decimals.");
+                : throw new ArgumentException(
+                    $"figures: {figure.Name} must be a listed grade, or lie within its limits and have up to 13 digits and 6 decimals.");
             _table.Explain(bidder is null ? null : _table.ByBidder[bidder], new ScoreStep(
                 figure.Name, null, [], value, [], $"评标委员会认定{figure.Name}为 {shown}（{figure.Label}）",
                 $"The committee established {figure.Name}: {shown}"));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Grains.Hearings;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -44,6 +45,9 @@ public sealed record ForfeitureFacts(ImmutableArray<CheckedGround> Grounds, bool
     /// </summary>
     public bool? NeedsHearing { get; init; }
 
+    /// <summary>The last day on which a deposit released today would wait for the supervisor; null if it would not.</summary>
+    public DateOnly? HeldUntil { get; init; }
+
     internal bool? IsUnproven(string ground) => Of(ground) is { Support: GroundSupport.Shown, IsAlleged: null } ? null : true;
 
     public CheckedGround? Of(string ground) => Grounds.FirstOrDefault(one => one.Id == ground);
@@ -53,7 +57,11 @@ public sealed record ForfeitureFacts(ImmutableArray<CheckedGround> Grounds, bool
 /// <param name="Ground">
 /// The id of the legal ground for forfeiture; null if the tenderee released the deposit instead.
 /// </param>
-public sealed record ForfeitureDecision(PartyId Party, string? Ground, string Reason, ImmutableArray<LedgerPaper> Papers, DateTimeOffset At);
+public sealed record ForfeitureDecision(PartyId Party, string? Ground, string Reason, ImmutableArray<LedgerPaper> Papers, DateTimeOffset At)
+{
+    /// <summary>The last day on which a released deposit waits for the supervisor; null once approved, or if it never did.</summary>
+    public DateOnly? HeldUntil { get; init; }
+}
 
 /// <summary>Checks the grounds for forfeiting a deposit (不予退还) against the lot's recorded events.</summary>
 public static class ForfeitureRules
@@ -68,7 +76,14 @@ public static class ForfeitureRules
     /// <param name="bond">The company's bid status and conduct in the lot; null if the company did not bid.</param>
     public static ForfeitureFacts FactsOf(LotBonds bonds, LotBond? bond) => new(
         [.. bonds.Grounds.Select(ground => CheckGround(bonds, bond, ground))],
-        bond?.AwaitsForfeiture == true) { NeedsHearing = bond?.NeedsHearing == true ? true : null };
+        bond?.AwaitsForfeiture == true)
+    {
+        NeedsHearing = bond?.NeedsHearing == true ? true : null,
+
+        // The supervisor gets as long as a bidder gets to answer, but the refund must not become late.
+        HeldUntil = bond?.AwaitsForfeiture == true && bonds.Today?.AddDays(AllegationRules.AnswerDays) is { } last
+            ? new[] { last, bond.ForfeitureDue ?? last }.Min() : null,
+    };
 
     /// <summary>Returns the forfeiture decisions whose ground is ruled out by the lot's recorded events.</summary>
     public static IEnumerable<ForfeitureDecision> FindUnfounded(LotBonds bonds, Ledger ledger) =>

@@ -59,6 +59,9 @@ public sealed record Ledger(string Key)
     /// <summary>The tenderee's decisions to forfeit or release deposits.</summary>
     public ImmutableArray<ForfeitureDecision> Decisions { get; init; } = [];
 
+    /// <summary>The bidders whose release the supervisor cancelled.</summary>
+    internal ImmutableArray<PartyId> RefusedWaivers { get; init; } = [];
+
     /// <summary>
     /// The number of deposit forfeitures and guarantee claims for which the only evidence comes from the tenderee.
     /// </summary>

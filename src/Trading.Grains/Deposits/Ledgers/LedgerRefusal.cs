@@ -180,6 +180,10 @@ public static class LedgerRefusal
         "该保证金已经决定不予退还或者退还，余款由财务退回。",
         "招标投标法实施条例 第二十六条",
         advice: Next.DoneByAnother);
+    public static readonly Refusal WaiverRefused = Declare.Forbidden(
+        "The supervisor has cancelled the release of this deposit, so it cannot be released again.",
+        "监督人员已经撤销这笔保证金的退还决定，不能再次决定退还。",
+        "招标投标法实施条例 第七十四条");
     public static readonly Refusal NoForfeiturePending = Declare.Conflict(
         "No forfeiture decision is pending for this deposit. Finance staff will refund it when it is due.",
         "该保证金没有待决定的不予退还事项，到期由财务退还。",

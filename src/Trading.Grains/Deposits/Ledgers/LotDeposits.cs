@@ -38,7 +38,9 @@ public static class LotDeposits
             return null;
         }
 
-        var own = known.Select(bond => IsDecided(ledger, bond.Bidder) ? bond with { IsNeeded = false, AwaitsForfeiture = false } : bond).ToList();
+        var own = known.Select(bond => IsDecided(ledger, bond.Bidder)
+            ? bond with { IsNeeded = AwaitingSupervisor(bonds, ledger).Any(one => one.Party == bond.Bidder), AwaitsForfeiture = false }
+            : bond).ToList();
         var partners = from joint in ConsortiaOf(bonds)
                        join bond in own on joint.Leader equals bond.Bidder
                        from partner in joint.Partners
@@ -64,6 +66,10 @@ public static class LotDeposits
         from bond in bonds.Bonds ?? []
         where bond.AwaitsForfeiture && !IsDecided(ledger, bond.Bidder) && ledger.UsableOf(bond.Bidder) > Money.Zero
         select bond.Bidder;
+
+    /// <summary>Returns the tenderee's releases of forfeitable deposits that still wait for the supervisor.</summary>
+    public static IEnumerable<ForfeitureDecision> AwaitingSupervisor(LotBonds bonds, LedgerView ledger) =>
+        ledger.Decisions.Where(one => bonds.Today <= one.HeldUntil);
 
     /// <summary>
     /// Whether a guarantee expires before the end of the bid validity period that the bidder agreed to (工程建设项目施工招标投标办法

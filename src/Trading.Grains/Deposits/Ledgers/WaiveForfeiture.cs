@@ -4,7 +4,10 @@ using Trading.Grains.Shell;
 
 namespace Trading.Grains.Ledgers;
 
-/// <summary>Releases the deposit of a winner that had a good reason (正当理由) not to sign the contract.</summary>
+/// <summary>
+/// Releases the deposit of a winner that had a good reason (正当理由) not to sign the contract. The refund waits for
+/// <see cref="AnswerWaiver"/>.
+/// </summary>
 [Act("认定有正当理由并退还保证金", "Releases the deposit of a winner that had a good reason not to sign.", IsFinal = true)]
 [By(Role.Tenderee, Role.Agency)]
 public sealed record WaiveForfeiture(PartyId Party, string Reason) : LedgerCommand
@@ -26,12 +29,17 @@ public sealed record WaiveForfeiture(PartyId Party, string Reason) : LedgerComma
             return LedgerRefusal.NoForfeiturePending;
         }
 
+        if (ledger.RefusedWaivers.Contains(Party))
+        {
+            return LedgerRefusal.WaiverRefused;
+        }
+
         if (!LedgerRules.IsReason(Reason))
         {
             return LedgerRefusal.LedgerReasonMissing;
         }
 
-        return new ForfeitureWaived(Party, Reason.Trim()) { At = act.ReceivedAt, By = act.Actor };
+        return new ForfeitureWaived(Party, Reason.Trim()) { HeldUntil = Facts.HeldUntil, At = act.ReceivedAt, By = act.Actor };
     }
 }
 
@@ -42,5 +50,9 @@ public sealed record WaiveForfeiture(PartyId Party, string Reason) : LedgerComma
 [Visible(Visibility.Restricted)]
 public sealed record ForfeitureWaived(PartyId Party, string Reason) : LedgerEvent
 {
-    internal override Ledger Evolve(Ledger ledger) => ledger.With(new ForfeitureDecision(Party, null, Reason, [], At));
+    /// <summary>The last day on which the refund waits for the supervisor; null in older events.</summary>
+    public DateOnly? HeldUntil { get; init; }
+
+    internal override Ledger Evolve(Ledger ledger) =>
+        ledger.With(new ForfeitureDecision(Party, null, Reason, [], At) { HeldUntil = HeldUntil });
 }

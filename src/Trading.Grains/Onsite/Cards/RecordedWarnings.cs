@@ -15,7 +15,7 @@ namespace Trading.Grains.Cards;
 
 /// <summary>
 /// Turns warnings about past acts (<see cref="WarningRule.IsRecorded"/>) into alerts for the authority, so that a later
-/// step cannot erase them.
+/// step cannot erase them. Any other warning becomes an alert if it ends while it is red.
 /// </summary>
 public static class RecordedWarnings
 {
@@ -49,6 +49,21 @@ public static class RecordedWarnings
         }
     }
 
+    /// <summary>Returns a lot's red warnings that an event ended, although the authority never answered them.</summary>
+    /// <param name="before">The tender just before the event.</param>
+    /// <param name="after">The tender just after it.</param>
+    /// <param name="lot">The lot.</param>
+    /// <param name="at">The time of the event.</param>
+    internal static IEnumerable<RecordedWarning> Ended(Tender before, Tender after, LotId lot, DateTimeOffset at) =>
+        RedOf(before, lot, at).ToList() is [_, ..] red ? red.ExceptBy(RedOf(after, lot, at).Select(one => one.Row.Id), one => one.Row.Id) : [];
+
+    /// <summary>Returns a contract's red warnings that an event ended.</summary>
+    internal static IEnumerable<RecordedWarning> Ended(Contract before, Contract after, WorkingCalendar calendar, DateTimeOffset at) =>
+        from one in ContractWarnings.Of(before, calendar, at)
+        where one is { Level: WarningLevel.Red, Rule.IsRecorded: false }
+        where !ContractWarnings.Of(after, calendar, at).Any(other => other.Level == WarningLevel.Red && other.Rule.Id == one.Rule.Id)
+        select Create(one.Rule, one.Level, new(one.Value, one.Since), SubjectOf(before), $"/contracts/{before.Id}", detail: null);
+
     /// <summary>Returns a contract's warnings about past acts.</summary>
     internal static IEnumerable<RecordedWarning> Of(Contract contract, WorkingCalendar calendar, DateTimeOffset now) =>
         from one in ContractWarnings.Of(contract, calendar, now)
@@ -60,6 +75,28 @@ public static class RecordedWarnings
         from one in AuctionWarnings.Of(auction, clock: null, now)
         where one.Rule.IsRecorded
         select Create(one.Rule, one.Level, new(one.Value, one.Since), (auction.Id.Value, null), $"/auctions/{auction.Id}", detail: null);
+
+    /// <summary>Returns the red warnings about a present condition, as the supervisor's wall shows them.</summary>
+    private static IEnumerable<RecordedWarning> RedOf(Tender tender, LotId lot, DateTimeOffset now)
+    {
+        if (tender.Notice is null || RulePacks.Find(tender.Registration!.RulePack)?.Kind is not { } kind)
+        {
+            return [];
+        }
+
+        var shown = ResponseConfidentialityRules.PublicOf(tender);
+        var facts = new WarningRuleInputs(shown, shown.Lots[lot], now)
+        {
+            Evaluation = [.. EvaluationWarnings.Current(tender, tender.Lots[lot])],
+        };
+        return from rule in WarningRulePack.All.Where(pack => pack.Kind == kind).SelectMany(pack => pack.Rules)
+               where rule is { IsRecorded: false, Red: not null } && !WarningMeasures.IsBlockedBySuspension(facts, rule.Id)
+               from measure in new[] { WarningMeasures.All[rule.Id](facts) }.OfType<WarningMeasurement>()
+               where rule.LevelOf(measure.Value) == WarningLevel.Red
+               let warning = new SupervisionWarning(rule, WarningLevel.Red, tender.Id, "", lot, "", measure.Value, measure.Since)
+               let detail = facts.Evaluation.LastOrDefault(sign => sign.Rule == rule.Id && sign.Value == warning.Value)?.Finding
+               select Create(rule, WarningLevel.Red, measure, (tender.Id.Value, lot), warning.EvidencePath(), detail);
+    }
 
     private static RecordedWarning Create(
         WarningRule rule, WarningLevel level, WarningMeasurement measure, (string Subject, LotId? Lot) place, string evidence,

@@ -122,7 +122,7 @@ internal static class AwardArchiveChecks
         var signed = Count(record, typeof(SheetCommitted));
         ArchiveAssert.Same(
             sheets,
-            Count(record, typeof(MemberReplaced)) + rejected + again + ended + refilled > 0
+            Count(record, typeof(MemberReplaced)) + Count(record, typeof(MotionCarried)) + rejected + again + ended + refilled > 0
                 ? Math.Min(sheets, signed)
                 : signed,
             "number of score sheets signed");

@@ -94,7 +94,7 @@ internal static class AbnormallyLowPriceRules
 
     /// <summary>Whether a bidder was asked to explain its price, and answered or missed the deadline.</summary>
     public static bool IsExplained(Evaluation evaluation, PartyId bidder, DateTimeOffset now) =>
-        evaluation.Clarifications.Any(one => one.Asked.AboutPrice == true && one.Asked.Bidder == bidder && one.IsOver(now));
+        evaluation.Clarifications.Any(one => one is { IsVoid: false, Asked.AboutPrice: true } && one.Asked.Bidder == bidder && one.IsOver(now));
 
     /// <summary>
     /// Whether the committee voted to reject a bid for its low price. The rejection ground alone does not show this:

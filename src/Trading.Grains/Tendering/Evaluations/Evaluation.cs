@@ -74,8 +74,29 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
     /// <summary>The decisions on proposed price corrections, oldest first.</summary>
     public ImmutableArray<CorrectionDecided> Decisions { get; init; } = [];
 
-    /// <summary>The members' votes on motions that have no majority yet. They lapse when the stage changes.</summary>
+    /// <summary>
+    /// The members' votes on motions that have no majority yet. Votes on bid checking lapse when the stage changes, and
+    /// all lapse when a member is replaced.
+    /// </summary>
     public ImmutableArray<MotionSupported> MotionVotes { get; init; } = [];
+
+    /// <summary>The votes that carried the latest motion on each price correction.</summary>
+    internal ImmutableArray<MotionSupported> CorrectionVotes { get; init; } = [];
+
+    /// <summary>The carried motions about members' acts, oldest first.</summary>
+    internal ImmutableArray<MotionCarried> Carried { get; init; } = [];
+
+    /// <summary>The reports from which a majority dissented, oldest first.</summary>
+    internal ImmutableArray<ReportDiscarded> Discarded { get; init; } = [];
+
+    /// <summary>Every mask that a member made or proposed, oldest first.</summary>
+    internal ImmutableArray<PageCovered> Masks { get; init; } = [];
+
+    /// <summary>The appointments of experts who were not drawn, oldest first.</summary>
+    internal ImmutableArray<DirectAppointment> Appointments { get; init; } = Formed.Direct is { } direct ? [direct] : [];
+
+    /// <summary>The replacements of members who had scored or seen the ranking, oldest first.</summary>
+    internal ImmutableArray<LateReplacement> Replacements { get; init; } = [];
 
     /// <summary>The values that a majority of members established for the evaluation method.</summary>
     public ImmutableArray<MethodFigure> Figures { get; init; } = [];
@@ -277,8 +298,17 @@ public sealed partial record Evaluation(CommitteeFormed Formed)
             };
         }
 
-        return after.Stage == Stage ? after : after with { Since = e.At, MotionVotes = [] };
+        // A member must not be able to end a vote against its own act by moving on to the next stage.
+        var keepsVotes = after.Stage is not (EvaluationStage.Recusal or EvaluationStage.Completed);
+        return after.Stage == Stage ? after : after with
+        {
+            Since = e.At, MotionVotes = after.MotionVotes.RemoveAll(one => !keepsVotes || one.Motion.Act is null),
+        };
     }
+
+    /// <summary>Whether the bidder was asked for a clarification, and has answered or let its time pass.</summary>
+    internal bool HasHeard(PartyId bidder, DateTimeOffset now) =>
+        Clarifications.Any(one => !one.IsVoid && one.Asked.Bidder == bidder && one.IsOver(now));
 }
 
 /// <summary>
@@ -389,5 +419,11 @@ public sealed record Amendment(SheetAmended Event, string Before);
 /// </summary>
 public sealed record Clarification(ClarificationAsked Asked, ClarificationAnswered? Answered)
 {
+    /// <summary>Whether the request was overturned.</summary>
+    internal bool IsOverturned { get; init; }
+
+    /// <summary>Whether the bidder must be asked again, because the request was overturned and never answered.</summary>
+    internal bool IsVoid => IsOverturned && Answered is null;
+
     public bool IsOver(DateTimeOffset now) => Answered is not null || now >= Asked.Until;
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Evaluation.Scoring;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Proofs.Records;
@@ -52,7 +53,13 @@ public sealed partial record Evaluation
         LaterKeys = e.Blinding is { } key ? LaterKeys.Add(key) : LaterKeys,
         Questioned = [],
         AbnormalVotes = AbnormalVotes.RemoveAll(one => one.Voter == e.Number || one.Member == e.Number),
-        Decisions = Rules.MajorityOverridesBidCheck ? Decisions : Decisions.RemoveAll(one => one.Member == e.Number && !one.IsConfirmed),
+        Decisions = Rules.MajorityOverridesBidCheck ? DecisionsWithout(e.Number)
+            : Decisions.RemoveAll(one => one.Member == e.Number && !one.IsConfirmed),
+        CorrectionVotes = CorrectionVotes.RemoveAll(vote => CorrectionVotes.Any(
+            own => own.Member == e.Number && own.Motion.Bidder == vote.Motion.Bidder)),
+        Figures = FiguresWithout(e.Number),
+        Replacements = Replacements.AddRange(LateReplacement.Of(e, this)),
+        Appointments = e.Direct is { } direct ? Appointments.Add(direct) : Appointments,
         Leader = Leader == e.Number ? null : Leader,
         Review = null,
         Report = null,
@@ -60,6 +67,20 @@ public sealed partial record Evaluation
         Amendments = First is null ? Amendments.RemoveAll(one => one.Event.Member == e.Number) : Amendments,
         Answers = Answers.RemoveRange(Answers.Where(answer => answer.Value.Member == e.Number).Select(answer => answer.Key)),
     };
+
+    /// <summary>A motion carries with the smallest majority, so it lapses with any of its supporters.</summary>
+    private ImmutableArray<CorrectionDecided> DecisionsWithout(int member) => Decisions.RemoveAll(
+        one => Rules.VotesLapseWithMember && CorrectionVotes.Any(
+            vote => vote.Member == member && vote.Motion.Bidder == one.Bidder && vote.Motion.Price == one.Price));
+
+    /// <summary>Keeps the figures that a majority of the other members entered, and those of a decided first envelope.</summary>
+    private ImmutableArray<MethodFigure> FiguresWithout(int member)
+    {
+        var votes = Seats.Where(seat => seat.Number != member).SelectMany(seat => seat.Figures).ToLookup(one => one);
+        var decided = First?.Report.Report.Result?.Figures ?? [];
+        return Figures.RemoveAll(one =>
+            Rules.VotesLapseWithMember && !CommitteeMotion.IsMajority(votes[one].Count(), this) && !decided.Contains(one));
+    }
 
     /// <summary>
     /// Reveals all members' score sheets at once. Scores given to anonymous bids are stored separately from scores
@@ -123,6 +144,20 @@ public sealed partial record Evaluation
                 Silence = null
             })
         ],
+    };
+
+    /// <summary>Reopens the review, and lifts the rejections that rested on an overturned act.</summary>
+    internal Evaluation Readmit(Func<Rejection, bool> isLifted)
+    {
+        var reopened = ReviewAgain();
+        var lifted = reopened.StandingRejections.Where(isLifted).ExceptBy(Replaced.Select(one => one.Bidder), one => one.Bidder);
+        return reopened with { StandingRejections = reopened.StandingRejections.RemoveRange(lifted) };
+    }
+
+    /// <summary>Voids the requests with these numbers, so that their bidders must be asked again.</summary>
+    internal Evaluation VoidRequests(IReadOnlyCollection<int> numbers) => this with
+    {
+        Clarifications = [.. Clarifications.Select(one => numbers.Contains(one.Asked.Number) ? one with { IsOverturned = true } : one)],
     };
 
     /// <summary>
@@ -218,6 +253,28 @@ public sealed partial record Evaluation
             Amendments = isSame || isOpen ? Amendments : [],
         };
     }
+
+    /// <summary>Makes every member score a bid again. Opened scores of the other bids stay valid.</summary>
+    internal Evaluation ScoreAgain(PartyId bidder) => this with
+    {
+        WereOut = [.. WereOut.Union([bidder])],
+        Seats =
+        [
+            .. Seats.Select(seat => seat with
+            {
+                Committed = null, SealedCorrections = [], Sheet = null, Kept = WithoutBid(seat.Sheet ?? seat.Kept, bidder),
+            }),
+        ],
+    };
+
+    /// <summary>Makes the members whose sheets are still sealed submit them again.</summary>
+    internal Evaluation DiscardSealedSheets() => Awaited.Aggregate(
+        this, (all, one) => all.UpdateSeat(one.Number, seat => seat with { Committed = null, SealedCorrections = [] }));
+
+    private static string? WithoutBid(string? sheet, PartyId bidder) =>
+        sheet is not null && SignedStatementVerifier.TryParse(sheet, MarksRecord.Parse) is { } record
+        && record.Marks.RemoveAll(mark => mark.Bidder == bidder.Value) is { IsEmpty: false } others
+            ? (record with { Marks = others }).ToText() : null;
 
     /// <summary>The bids left unscored by the last closed review; null without a step method.</summary>
     private ImmutableArray<PartyId>? Unscored { get; init; }

@@ -235,10 +235,30 @@ public static class EvaluationRefusal
         advice: Next.CorrectEntries, releasedStatus: 409);
     public static readonly Refusal FigureNotRequested = Declare.Conflict(
         "Enter only the scoring inputs listed on the evaluation page, 1 to 200 at a time and each only once. Choose "
-        + "a grade where grades are offered; otherwise enter a number with up to six decimal places.",
-        "只能填写评标室列出的数值，每次 1 至 200 项；有等级的须选择等级，其他最多六位小数。",
+        + "a grade where grades are offered; otherwise enter a number within the stated limits, with up to six decimal places.",
+        "只能填写评标室列出的数值，每次 1 至 200 项；有等级的须选择等级，其他须在规定范围内，最多六位小数。",
         StepMethodRules.Article,
         advice: Next.MembersEnterFigures);
+    public static readonly Refusal BenchmarkOutsideCeiling = Declare.Invalid(
+        "With this value the benchmark would not be positive, or would exceed the ceiling. Enter another value.",
+        "按这个数值算出的基准价不是正数，或者高于最高投标限价。请重新填写。",
+        EvaluationThresholdIds.PlatformDefault);
+    public static readonly Refusal FigureUnheard = Declare.Conflict(
+        "A value that the committee entered excludes this bid. The chair must first ask its bidder for a clarification, "
+        + "and wait for the answer or the end of its time.",
+        "评委认定的数值将排除这份投标。须先由组长要求投标人澄清，并等到其答复或者期限届满。",
+        EvaluationThresholdIds.PlatformDefault,
+        advice: Next.ReloadEvaluationRoom);
+    public static readonly Refusal MotionUnknown = Declare.Conflict(
+        "This act is not among those on which you can vote now. It may have been overturned or have become final.",
+        "现在不能表决这一项：它可能已经撤销，或者已经不能改变。",
+        EvaluationThresholdIds.PlatformDefault,
+        advice: Next.ReloadEvaluationRoom);
+    public static readonly Refusal ActOverturned = Declare.Conflict(
+        "A majority of the committee has overturned this act, so one member cannot repeat it.",
+        "过半数评委已经撤销这项处理，不能再由一人重复作出。",
+        EvaluationThresholdIds.PlatformDefault,
+        advice: new("请按多数意见办理；信用查询改由另一位评委登记。", "Follow the majority. Another member records the credit checks."));
     public static readonly Refusal FigureMissing = Declare.Conflict(
         "An input to a scoring formula is still undecided. A majority of the committee must agree on its value "
         + "first.",

@@ -37,13 +37,24 @@ internal static class EvaluationReportRules
                 && article == TooFewBidsArticle(TenderTimeLimitCalculator.FindRulePack(tender))));
 
     /// <summary>
-    /// Completes the evaluation once every member has signed, dissented or been recorded as refusing.
+    /// Completes the evaluation once every member has signed, dissented or been recorded as refusing. A majority's
+    /// dissent discards the report at once.
     /// </summary>
     public static Decision<TenderEvent> Finish(LotCommandContext act, CommitteeEvent response)
     {
         var after = act.Lot.Evaluation!.After(response, response.Evolve);
-        return !after.Seats.All(HasSignedOrRefused) ? response : ImmutableArray.Create<TenderEvent>(
-            response,
+        if (ReportDiscarded.After(act, after) is { IsEmpty: false } discarded)
+        {
+            return discarded.Insert(0, response);
+        }
+
+        if (!after.Seats.All(HasSignedOrRefused))
+        {
+            return response;
+        }
+
+        ImmutableArray<TenderEvent> events = [response, .. HoldRules.HoldResult(act)];
+        return events.Add(
             after.Report!.Report.Result is { Admitted: { } admitted } && after.First is null
                 // Attribute this event to the platform instead of the caller, because it is public and must not
                 // identify a committee member.

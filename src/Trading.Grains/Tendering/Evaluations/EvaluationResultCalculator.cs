@@ -108,6 +108,7 @@ internal static class EvaluationResultCalculator
             CeilingParts = terms.Evaluation.ScoredParts.IsEmpty ? [] : terms.Pricing!.Ceilings(),
             AlwaysDeductsDomestic = PriceDeductionDeclarations.AlwaysDeductsDomestic(tender, lot),
             Figures = FigureRules.Established(lot),
+            KeepsBenchmark = late.Count > 0 && LateRejections.KeepsBenchmark(lot),
             Received = terms is { OtherMethod: StepMethod, Screening: not null } ? lot.Opening!.Verdicts?.Verdicts.Length : null,
             Drawn = BenchmarkDrawInputs.Of(lot),
             Bids =

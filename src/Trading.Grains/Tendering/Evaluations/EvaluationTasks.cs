@@ -32,13 +32,18 @@ internal static class EvaluationTasks
     public static IEnumerable<OpenTask> OfHost(Tender tender, Lot lot, DateTimeOffset now)
     {
         // Between two openings the committee exists, although the public state does not show it.
-        if (lot is { Stage: LotStage.Evaluating, Evaluation: null, AwaitsSecondOpening: false } && !QualificationRules.IsAwaited(tender, lot))
+        var isRefused = HoldRules.HasRefusedMember(lot);
+        var formsAgain = isRefused && HoldRules.MayFormAgain(lot);
+        var lacksCommittee = lot is { Stage: LotStage.Evaluating, Evaluation: null, AwaitsSecondOpening: false };
+        if (formsAgain || (lacksCommittee && !QualificationRules.IsAwaited(tender, lot)))
         {
             yield return new(lot.Id, "form_committee", null, null, Article(tender, "招标投标法 第三十七条", "四十七"));
         }
 
         if (lot is { Stage: LotStage.Evaluating, Evaluation: { } evaluation }
-            && (evaluation.Seats.Any(seat => seat.Declared is { HasInterest: true }) || MemberPresenceRules.HasLongAbsence(evaluation, now)))
+            && ((isRefused && !formsAgain)
+                || evaluation.Seats.Any(seat => seat.Declared is { HasInterest: true })
+                || MemberPresenceRules.HasLongAbsence(evaluation, now)))
         {
             yield return new(lot.Id, "replace_member", null, null, Article(tender, "招标投标法实施条例 第四十八条", "四十九"));
         }
@@ -63,6 +68,7 @@ internal static class EvaluationTasks
         var (id, name) = (tender.Id.Value, lot.Id.Value);
         return seat.Declared switch
         {
+            null when HoldRules.AwaitsApproval(lot, seat) => [],
             null => [new(
                 lot.Id, "declare_interest",
                 new RecusalRecord(id, name, actor.Certificate, HasInterest: false, null, now).ToText(), null, "招标投标法 第三十七条")],
@@ -83,7 +89,13 @@ internal static class EvaluationTasks
     /// </summary>
     private static IEnumerable<OpenTask> OfMotions(Tender tender, Lot lot, Seat seat) => lot.Evaluation!.MotionVotes
         .Where(vote => vote.Motion.AwaitsVoteOf(tender, lot, seat))
-        .Select(vote => vote.Motion.Columns is null ? "decide_correction" : "remap_bill")
+        .Select(vote => vote.Motion switch
+        {
+            { Act: not null } => "support_motion",
+            { Columns: null } => "decide_correction",
+            _ => "remap_bill",
+        })
+        .Concat(lot.Evaluation is { Discarded.IsEmpty: false, Stage: EvaluationStage.Summary } ? ["support_motion"] : [])
         .Distinct()
         .Where(command => OfAlerts(tender, lot, seat).All(duty => duty.Command != command))
         .Select(command => new OpenTask(lot.Id, command, null, null, null) { IsOptional = true });
@@ -151,6 +163,7 @@ internal static class EvaluationTasks
         var mayFileReport = isLeader
             && open.IsEmpty
             && FigureRules.CheckComplete(tender, lot) is null
+            && FigureRules.FindUnheard(tender, lot, now) is null
             && AbnormallyLowPriceRules.CheckFinalOffers(tender, lot, now) is null
             && (!BidCheckRules.IsAwaited(lot) || BidCheckRules.MayBeSkipped(lot, now));
         if (mayFileReport)
@@ -203,16 +216,41 @@ internal static class EvaluationTasks
             return PriceCorrectionRules.WithArticle(tender, EvaluationRefusal.CorrectionNotConfirmed).Article;
         }
 
+        if (!FigureRules.Unasked(tender, lot).IsEmpty || RequestsToRepeat(evaluation).Any())
+        {
+            return Article(tender, "招标投标法 第三十九条", "五十一");
+        }
+
         var hasUnaskedLowPrice = AbnormallyLowPriceRules.InReview(tender, lot)
             .Concat(AbnormallyLowPriceRules.InSummary(tender, lot))
             .Any(finding => !evaluation.Clarifications.Any(
-                one => one.Asked.AboutPrice == true && finding.Bidders.Contains(one.Asked.Bidder)));
+                one => one is { IsVoid: false, Asked.AboutPrice: true } && finding.Bidders.Contains(one.Asked.Bidder)));
         return hasUnaskedLowPrice ? "财库〔2026〕2号" : null;
     }
+
+    /// <summary>Returns the bidders whose plain request for a clarification was overturned and not yet repeated.</summary>
+    internal static IEnumerable<PartyId> RequestsToRepeat(Evaluation evaluation) =>
+        from asked in evaluation.Clarifications.GroupBy(one => one.Asked.Bidder)
+        where evaluation.Stage == EvaluationStage.Review && asked.All(one => one is { IsVoid: true, Asked: { Corrected: null, AboutPrice: not true } })
+        where evaluation.StandingRejections.All(one => one.Bidder != asked.Key)
+        select asked.Key;
 
     private static IEnumerable<OpenTask> OfLeader(Tender tender, Lot lot, Seat seat, Actor actor, DateTimeOffset now)
     {
         var evaluation = lot.Evaluation!;
+
+        // The chair checks credit. If a majority overturned the chair's checks, every other member is asked.
+        var checksCredit = evaluation.Leader == seat.Number
+            ? !IsOverruled(seat)
+            : evaluation.Seats.Any(one => one.Number == evaluation.Leader && IsOverruled(one)) && !IsOverruled(seat);
+        if (evaluation.Stage == EvaluationStage.Review && (checksCredit || evaluation.Leader == seat.Number)
+            && CreditCheckRules.IsCheckedByCommittee(tender)
+            && CreditCheckRules.RuleOn(tender, now) is { } credit
+            && !CreditCheckRules.UncheckedBidders(tender, lot).IsEmpty)
+        {
+            return checksCredit ? [new(lot.Id, "look_up_credit", null, null, credit.Source)] : [];
+        }
+
         if (evaluation.Leader != seat.Number)
         {
             return [];
@@ -220,11 +258,6 @@ internal static class EvaluationTasks
 
         return evaluation.Stage switch
         {
-            EvaluationStage.Review
-                when CreditCheckRules.IsCheckedByCommittee(tender)
-                    && CreditCheckRules.RuleOn(tender, now) is { } credit
-                    && !CreditCheckRules.UncheckedBidders(tender, lot).IsEmpty =>
-                [new(lot.Id, "look_up_credit", null, null, credit.Source)],
             EvaluationStage.Review when evaluation.Seats.All(one => one.Reviewed is not null)
                 && !BidCheckRules.IsAwaitedByReview(lot, now)
                 && FigureRules.CheckComplete(tender, lot) is null =>
@@ -232,6 +265,8 @@ internal static class EvaluationTasks
             EvaluationStage.Scoring => DemonstrationRules.ChairTasks(tender, lot),
             _ => [],
         };
+
+        bool IsOverruled(Seat one) => MemberActs.WasOverturned(evaluation, MemberActs.CreditId(one));
     }
 
     /// <summary>The task waits if the chair's other duties, or a bidder's answer, must come first.</summary>

@@ -77,6 +77,15 @@ public sealed record EvaluationView(
     /// <summary>The values that the evaluation method needs from the members; null if there are none.</summary>
     public ImmutableArray<OpenFigure>? Figures { get; init; }
 
+    /// <summary>
+    /// The bidders that the chair must ask for a clarification, because a figure excludes their bids or the last request
+    /// was overturned; null if there are none.
+    /// </summary>
+    public ImmutableArray<PartyId>? Unheard { get; init; }
+
+    /// <summary>The acts of single members on which the viewer can vote; null if there are none.</summary>
+    public ImmutableArray<OverturnableAct>? Overturnable { get; init; }
+
     /// <summary>The bids that screening (评标入围) admits to the evaluation if the review is closed now.</summary>
     public ImmutableArray<PartyId>? Entering { get; init; }
 
@@ -418,6 +427,9 @@ public sealed record AskedClarification(
     int Number, PartyId Bidder, string Text, DateTimeOffset AskedAt, DateTimeOffset Until, ImmutableArray<string>? Answer,
     bool? AboutPrice = null, Money? Corrected = null, bool? Accepted = null) : IClarification
 {
+    /// <summary>True if the request was overturned and never answered, so that it does not count; otherwise null.</summary>
+    public bool? IsVoid { get; init; }
+
     /// <summary>The answer's attachments.</summary>
     public ImmutableArray<AnsweredFile> Files { get; init; } = [];
 }

@@ -85,6 +85,7 @@ internal static class EvaluationViews
             Demonstrations = seesNames && !evaluation.Demonstrations.IsEmpty ? evaluation.Demonstrations : null,
             DemonstrationsAwaited = seesNames && DemonstrationRules.Awaited(tender, lot) is { IsEmpty: false } awaited ? awaited : null,
             Discussion = seat is null ? evaluation.Messages : CommitteeDiscussionAccess.For(evaluation, seat),
+            Overturnable = seat?.Declared is { HasInterest: true } ? null : MemberActs.ViewOf(tender, lot, seat),
             Questioned = [.. evaluation.Questioned.Select(one => new ReviewQuestion(one.Member, one.Reason, one.At))],
             Findings =
             [
@@ -169,10 +170,11 @@ internal static class EvaluationViews
         lot.Evaluation is { Stage: >= EvaluationStage.Summary } && IsMemberOrSupervisor(tender, lot, actor);
 
     /// <summary>
-    /// Whether the user is a member of the lot's evaluation committee or a supervisor for the tender's centre.
+    /// Whether the user is a member of the lot's committee who may read bids now, or a supervisor for the tender's centre.
     /// </summary>
     public static bool IsMemberOrSupervisor(Tender tender, Lot lot, Actor actor) =>
-        Supervises(tender, actor) || MemberCommandContext.SeatOf(lot, actor) is not null;
+        Supervises(tender, actor)
+        || (MemberCommandContext.SeatOf(lot, actor) is { } seat && !MemberPresenceRules.IsBarred(lot.Evaluation!, seat));
 
     public static bool Supervises(Tender tender, Actor actor) => actor.Role == Role.Supervisor && actor.Serves(tender.Registration?.Centre);
 
@@ -197,6 +199,8 @@ internal static class EvaluationViews
                 && PriceCorrectionRules.Proposed(tender, lot).RemoveAll(bid => bid.IsConfirmed != false) is { IsEmpty: false } declined ? declined : null,
             Motions = OpenMotion.In(lot.Evaluation),
             Figures = FigureRules.ViewOf(tender, lot),
+            Unheard = FigureRules.Unasked(tender, lot).AddRange(EvaluationTasks.RequestsToRepeat(lot.Evaluation))
+                is { IsEmpty: false } unheard ? unheard : null,
             Recalculable = PriceRecalculationRules.Permitted(tender, lot) is { IsEmpty: false } permitted ? permitted : null,
             Columns = BillColumnMappingRules.Check(lot) is null
                 ? BillColumnMappingRules.Apply(
@@ -305,6 +309,7 @@ internal static class EvaluationViews
                one.Asked.Corrected, one.Asked.Corrected is null || answer is null ? null : answer.PriceFen is not null)
                {
                    Files = AnsweredFile.Of(answer?.Files ?? [], one.Answered?.Files),
+               IsVoid = one.IsVoid ? true : null,
                },
     ];
 

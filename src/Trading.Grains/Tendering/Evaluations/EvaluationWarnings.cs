@@ -28,8 +28,7 @@ internal static class EvaluationWarnings
     /// </summary>
     public static ImmutableArray<EvaluationSign> Of(Tender tender) =>
     [
-        .. tender.LotsInOrder.Where(lot => lot.Stage is LotStage.Evaluating or LotStage.Evaluated or LotStage.CandidatesPublished)
-            .SelectMany(lot => Of(tender, lot)),
+        .. tender.LotsInOrder.SelectMany(lot => Current(tender, lot)),
         .. from hearing in tender.LotsInOrder.SelectMany(lot => lot.Hearings)
            where hearing.IsPending
            select new EvaluationSign(hearing.Lot, "hearing_pending", 1, hearing.At, new(
@@ -37,6 +36,10 @@ internal static class EvaluationWarnings
                "招标人拟对该投标人作出不利处理。", "The tenderee intends an adverse step against this bidder.")),
         .. tender.LotsInOrder.SelectMany(lot => HearingWarnings.Of(tender, lot)),
     ];
+
+    /// <summary>Returns a lot's warnings while they are shown, which is until its award.</summary>
+    public static IEnumerable<EvaluationSign> Current(Tender tender, Lot lot) =>
+        lot.Stage is LotStage.Evaluating or LotStage.Evaluated or LotStage.CandidatesPublished ? Of(tender, lot) : [];
 
     public static IEnumerable<EvaluationSign> Of(Tender tender, Lot lot)
     {
@@ -59,6 +62,8 @@ internal static class EvaluationWarnings
                         $"第 {seat.Number} 号评委没有签字，也没有书面说明不同意见，被记载为视为同意：{seat.Silence.Explanation}",
                         $"Member {seat.Number} neither signed nor wrote another opinion, and counts as agreed: {seat.Silence.Explanation}"))),
             .. ReplacementWarnings(lot, evaluation),
+            .. MotionFindings.Warnings(lot.Id, evaluation),
+            .. DirectAppointment.Warnings(lot),
             .. ReevaluationWarnings(lot, evaluation),
             .. !evaluation.IsScored ? [] : HastyScoringDetector.Find(pack, tender, lot).Select(one =>
                 new EvaluationSign(lot.Id, "marking_minutes", ToDecimal(one.Average), one.Seat.Committed!.At, one.Finding)),

@@ -92,6 +92,10 @@ public sealed class OpenedBidFileReader(IBidCheckFileSource files) : IDisposable
         .Where(one => !PaperCleaner.Cleans(one.Item.Extension) && CoveredIn(part, one.Item).All(page => page.Page is not null))
         .Select(one => (int?)one.Index).FirstOrDefault();
 
+    /// <summary>Whether a listed file is of a type that cannot be anonymised.</summary>
+    public async ValueTask<bool> IsUnreadable(OpenedPart part, int number, CancellationToken cancellation) =>
+        (await GetVisibleFiles(part, cancellation)).ElementAtOrDefault(number) is { } listed && !PaperCleaner.Cleans(listed.Extension);
+
     /// <summary>Counts the files that are not listed because they exceed <see cref="MaximumFiles"/>.</summary>
     public async ValueTask<int> CountUnlisted(OpenedPart part, CancellationToken cancellation) =>
         (await List(part.Stored(), part.Part, cancellation)).Left;

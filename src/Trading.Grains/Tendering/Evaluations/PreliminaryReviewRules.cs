@@ -80,7 +80,8 @@ internal static class PreliminaryReviewRules
                 .DistinctBy(one => one.Bidder),
             .. MajorityRejections(tender, lot, GroundsOf(tender, lot))
         ];
-        return [.. voted, .. PriceCorrectionRules.RejectionsOf(tender, lot, now).Where(one => voted.All(other => other.Bidder != one.Bidder))];
+        var imposed = HoldRules.Rejections(tender, lot).Concat(PriceCorrectionRules.RejectionsOf(tender, lot, now));
+        return [.. voted, .. imposed.ExceptBy(voted.Select(one => one.Bidder), one => one.Bidder)];
     }
 
     /// <summary>

@@ -73,6 +73,19 @@ internal static class PriceCorrectionRules
     ];
 
     /// <summary>
+    /// Returns the corrections that the calculation reads: the confirmed ones and, whatever their bidders answered,
+    /// those of rejected bids that still count in the benchmark.
+    /// </summary>
+    public static ImmutableArray<ContradictoryPrice> Counted(Tender tender, Lot lot, ImmutableArray<Rejection> rejections)
+    {
+        var late = lot.Evaluation!.Rules.KeepsBenchmark ? LateRejections.Of(lot, rejections) : [];
+        return Confirmed(tender, lot).AddRange(
+            from bid in Of(tender, lot)
+            where bid.Answer is CorrectionAnswer.None or CorrectionAnswer.Refused && late.Contains(bid.Bidder)
+            select new ContradictoryPrice(bid.Bidder.Value, bid.Stated with { Confirmed = false }));
+    }
+
+    /// <summary>
     /// Returns the rejections that follow from price corrections under the law or the documents, without a vote.
     /// </summary>
     /// <param name="now">
@@ -108,12 +121,16 @@ internal static class PriceCorrectionRules
 
     private static RejectionGround? GroundOf(Tender tender, Lot lot, CorrectedBid bid, DateTimeOffset? now)
     {
+        var isSettled = bid.Answer != CorrectionAnswer.None || (now is { } at && IsOver(lot, bid, at));
+
+        // Above the ceiling, the bid leaves the benchmark whatever its bidder answers.
+        var takesCorrection = bid.Answer == CorrectionAnswer.Accepted || (isSettled && LateRejections.KeepsBenchmark(lot));
         var (id, reason) = bid.Answer switch
         {
             null => ("law.response", $"报价前后不一致，招标文件规定应予否决：{string.Join('；', bid.Steps.Select(step => step.Zh))}"),
-            CorrectionAnswer.Accepted when bid.Price > BudgetRules.CeilingOf(tender, lot) => ("law.price", $"修正后的报价 {bid.Price} 元高于最高投标限价"),
+            _ when takesCorrection && bid.Price > BudgetRules.CeilingOf(tender, lot) => ("law.price", $"修正后的报价 {bid.Price} 元高于最高投标限价"),
             CorrectionAnswer.Refused => (Ground, $"投标人不接受修正后的报价 {bid.Price} 元"),
-            CorrectionAnswer.None when now is { } time && IsOver(lot, bid, time) =>
+            CorrectionAnswer.None when isSettled =>
                 (Ground, $"投标人没有在限期内确认修正后的报价 {bid.Price} 元"),
             _ => ("", ""),
         };
@@ -146,7 +163,7 @@ internal static class PriceCorrectionRules
     private static Clarification[] QuestionsTo(Lot lot, PartyId bidder, Money price) =>
     [
         .. lot.Evaluation!.Clarifications.Where(one =>
-            one.Asked.Corrected is { } asked && one.Asked.Bidder == bidder
+            one is { IsVoid: false, Asked.Corrected: { } asked } && one.Asked.Bidder == bidder
             && (asked == price || lot is { Remappings.IsEmpty: true, Recalculations.IsEmpty: true })),
     ];
 }

@@ -92,7 +92,7 @@ internal static class ReevaluationRules
 
         return evaluation with
         {
-            Recorded = before.Recorded, Clarifications = before.Clarifications, Talks = before.Talks,
+            Recorded = before.Recorded, Clarifications = before.VoidRequests(HoldRules.RefusedRequests(lot)).Clarifications, Talks = before.Talks,
             ClosedAlerts = [.. before.ClosedAlerts.Select(one => one with { Answer = null })],
             Demonstrations = order.IsNew ? [] : before.Demonstrations,
         };

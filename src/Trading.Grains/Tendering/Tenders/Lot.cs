@@ -138,6 +138,9 @@ public sealed record Lot
     /// </summary>
     public ImmutableArray<Hearing> Hearings { get; init; } = [];
 
+    /// <summary>The steps that were held for the supervisor, oldest first; empty in views that may not show them.</summary>
+    public ImmutableArray<Hold> Holds { get; init; } = [];
+
     /// <summary>The time of the latest amendment that requires new bids, or null.</summary>
     public DateTimeOffset? NewBidsSince { get; init; }
 

@@ -12,6 +12,10 @@ public static class TenderAccessRules
     public static bool Oversees(TenderView tender, Actor actor) =>
         actor.Role is Role.Supervisor or Role.Auditor && actor.Serves(tender.Centre);
 
+    /// <summary>Whether the user is a supervisor of one of the tender's own authorities.</summary>
+    public static bool Supervises(TenderView tender, Actor actor) =>
+        actor.Role == Role.Supervisor && actor.Serves(tender.Centre) && TenderAuthorities.Of(tender)?.Contains(actor.Party) != false;
+
     /// <summary>
     /// Whether the user is responsible for the tender: as its tenderee or agency, or as a staff member, supervisor or
     /// auditor of its centre.

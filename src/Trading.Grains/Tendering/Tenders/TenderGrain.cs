@@ -72,6 +72,7 @@ public sealed class TenderGrain(GrainServices services)
                 Clarifications = EvaluationViews.Clarifications(State, actor),
                 Demonstrations = Evaluations.DemonstrationRules.For(State, actor),
                 Hearings = HearingRules.ViewFor(State, actor),
+                Holds = HoldRules.ViewFor(State, actor),
                 ProposedWinners = ProposedWinner.For(Current, actor),
                 Validities = BidderValidity.For(State, actor),
             });

@@ -773,6 +773,18 @@ public static class TenderRefusal
         "A hearing is still in progress. Wait for the bidder's answer or the supervisor's decision.",
         "还有告知事项等待投标人申辩或者监督部门认定。",
         advice: Next.AwaitDecision);
+    public static readonly Refusal AppointmentGroundUnknown = Declare.Invalid(
+        "Experts who were not drawn can be appointed only on a statutory ground. Choose one, or draw the experts.",
+        "不是抽取的专家，只能在法定情形下直接确定。请选择法定情形，或者抽取专家。",
+        EvaluationThresholdIds.PlatformDefault);
+    public static readonly Refusal StepAwaitsSupervisor = Declare.Conflict(
+        "This step waits for the supervisor's answer.",
+        "这一步须等待监督人员答复。",
+        advice: new("请联系本项目的监督人员。", "Contact the tender's supervisor."));
+    public static readonly Refusal HoldUnknown = Declare.NotFound(
+        "No step with this number waits for your answer.",
+        "没有等待您答复的这一事项。",
+        advice: Next.DoneByAnother);
     public static readonly Refusal HearingUnknown = Declare.NotFound(
         "This hearing was not found among those that need your answer or decision.",
         "没有等待您办理的这一告知事项。",

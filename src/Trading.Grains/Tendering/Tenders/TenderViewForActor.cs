@@ -99,6 +99,9 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
     /// </summary>
     public ImmutableArray<Hearing>? Hearings { get; init; }
 
+    /// <summary>The steps that wait for this supervisor's answer; null if there are none.</summary>
+    public ImmutableArray<HoldView>? Holds { get; init; }
+
     /// <summary>
     /// The first-ranked candidates of government procurement lots that are not yet awarded. Null unless the actor is
     /// the purchaser or agency.
@@ -115,6 +118,7 @@ public sealed record TenderViewForActor(ImmutableArray<OwnBid> OwnBids, Immutabl
         ObjectionFiles = ObjectionFiles ?? other.ObjectionFiles,
         PausedLots = PausedLots ?? other.PausedLots,
         Hearings = Hearings ?? other.Hearings,
+        Holds = Holds ?? other.Holds,
         SiteAttendances = SiteAttendances ?? other.SiteAttendances,
         ProposedWinners = ProposedWinners ?? other.ProposedWinners,
         CandidateBids = CandidateBids ?? other.CandidateBids,

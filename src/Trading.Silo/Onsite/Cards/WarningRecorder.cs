@@ -33,6 +33,7 @@ internal sealed class WarningRecorder : JournalSubscriber
         typeof(ReportFiled), typeof(EvaluationCompleted), typeof(CandidatesPublished), typeof(CandidatePassedOver),
         typeof(HearingAnswered), typeof(HearingDecided), typeof(ResultWithdrawn), typeof(LotAwarded), typeof(LotAnnulled),
         typeof(LotTerminated), typeof(LotFailed), typeof(RecordClosed), typeof(QualificationsChecked), typeof(HearingWithdrawn),
+        typeof(ReportDiscarded), typeof(ShortlistDetermined), typeof(ContractNoted), typeof(RefundNoted),
         typeof(ObjectionRaised), typeof(TenderInterrupted), typeof(PresenceExcused), typeof(AbsenceNoted));
 
     /// <summary>An auction's state keeps these acts, so the latest state is examined and no offer starts a check.</summary>
@@ -114,12 +115,18 @@ internal sealed class WarningRecorder : JournalSubscriber
         await foreach (var recorded in Journal.Read(StreamId.Of(TenderGrain.Kind, id.Value), cancellation: cancellation))
         {
             var happened = EventCodec<TenderEvent>.Instance.Decode(recorded);
+            var before = tender;
             (tender, version) = (Tender.Evolve(tender, happened), recorded.Version);
 
             // Skip bids, which can be thousands and raise no warning.
             if (version > from && recorded.Visibility != Visibility.AtOpening)
             {
-                Collect(tender.LotsInOrder.Where(lot => happened is not LotEvent other || other.Lot == lot.Id));
+                var lots = tender.LotsInOrder.Where(lot => happened is not LotEvent other || other.Lot == lot.Id).ToList();
+                Collect(lots);
+                foreach (var ended in lots.SelectMany(lot => RecordedWarnings.Ended(before, tender, lot.Id, happened.At)))
+                {
+                    found.TryAdd(ended.Finding.Id, ended);
+                }
             }
         }
 
@@ -183,8 +190,10 @@ internal sealed class WarningRecorder : JournalSubscriber
         var found = new List<RecordedWarning>();
         await foreach (var recorded in Journal.Read(StreamId.Of(ContractGrain.Kind, key), cancellation: cancellation))
         {
+            var before = contract;
             contract = ContractRules.Evolve(contract, EventCodec<ContractEvent>.Instance.Decode(recorded));
             found.AddRange(RecordedWarnings.Of(contract, _law.InForce.Calendar, recorded.RecordedAt));
+            found.AddRange(RecordedWarnings.Ended(before, contract, _law.InForce.Calendar, recorded.RecordedAt));
         }
 
         foreach (var warning in found.DistinctBy(one => one.Finding.Id))

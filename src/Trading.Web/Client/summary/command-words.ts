@@ -117,6 +117,7 @@ export const members: Labels = {
   introduction: ['简介', 'Introduction'],
   is_agreed: ['同意', 'Agreed'],
   is_confirmed: ['确认', 'Confirmed'],
+  is_approved: ['认可', 'Approved'],
   is_established: ['认定属实', 'Established'],
   is_of_goods: ['属于货物', 'For goods'],
   is_qualified: ['资格合格', 'Qualified'],

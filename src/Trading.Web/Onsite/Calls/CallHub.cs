@@ -185,10 +185,12 @@ internal sealed class CallHub(
     private async Task<Access> AccessOf(CallKey call, SessionTicket? session)
     {
         var (grain, actors) = (grains.GetGrain<ITenderGrain>(call.Tender.Value), await ActorsOf(session, Roles));
-        var isRunning = (await grain.View())?.Lots.Any(lot => lot.Id == call.Lot && lot.Stage == LotStage.Evaluating);
+        var tender = await grain.View();
+        var isRunning = tender?.Lots.Any(lot => lot.Id == call.Lot && lot.Stage == LotStage.Evaluating);
         foreach (var actor in isRunning == true ? actors : [])
         {
-            if (await grain.EvaluationFor(call.Lot, actor) is { } room)
+            var isOtherBureau = actor.Role == Role.Supervisor && !TenderAccessRules.Supervises(tender!, actor);
+            if (!isOtherBureau && await grain.EvaluationFor(call.Lot, actor) is { } room)
             {
                 return Check(room) is { } refusal ? new(refusal) : new(null, room, actor.Role);
             }

@@ -132,6 +132,7 @@ internal sealed record EvaluationTaskForm(string Name, EvaluationFinding? Findin
         Offer(review.OfferQuestion(page));
         Offer(scoring.OfferCover(page));
         Offer(review.OfferReopening(room));
+        Offer(review.OfferMotion(page));
         Offer(members.OfferAddress(room));
         Add("addressed", room.Addressed.Length > 0);
         Offer(members.OfferDiscussion(room));

@@ -52,6 +52,7 @@ internal static class FigureForm
         open.Bidder is { } bidder ? page.BidderOf(bidder) : null,
         open.Figure.Name,
         open.Figure.Label,
+        open.Figure is { AtLeast: { } least, AtMost: { } most } ? t["须在 {0} 至 {1} 之间", least, most] : null,
         .. from entry in open.Entries
            group entry.Member by entry.Value into members
            select t["第 {0} 号评委填 {1}", string.Join(t["、"], members), open.Figure.Format(members.Key)],

@@ -278,13 +278,17 @@ internal sealed class CommitteeModel(
             words, (text, bidder) => text.Replace(bidder.Value, BidderOf(bidder), StringComparison.Ordinal));
     }
 
+    /// <summary>Returns an act's text, with the name or the blind number by which the room knows its bid.</summary>
+    public string TextOf(MemberAct act) => Room.Bids.Select(bid => bid.Bidder).Concat(act.Bidder is { } bidder ? [bidder] : []).Aggregate(
+        texts.IsEnglish ? act.English : act.Chinese, (text, one) => text.Replace(one.Value, BidderOf(one), StringComparison.Ordinal));
+
     /// <summary>The last question to a bidder about its price; null where there was none.</summary>
     public AskedClarification? PriceQuestionTo(PartyId bidder) =>
-        Room.Clarifications.LastOrDefault(one => one.AboutPrice == true && one.Bidder == bidder);
+        Room.Clarifications.LastOrDefault(one => one is { IsVoid: null, AboutPrice: true } && one.Bidder == bidder);
 
     /// <summary>Returns the latest request for a bidder to accept its corrected price, if any.</summary>
     public AskedClarification? CorrectionQuestionTo(PartyId bidder) =>
-        Room.Clarifications.LastOrDefault(one => one.Corrected is not null && one.Bidder == bidder
+        Room.Clarifications.LastOrDefault(one => one is { IsVoid: null, Corrected: not null } && one.Bidder == bidder
             && Room.Corrected.All(bid => bid.Bidder != bidder || bid.Price == one.Corrected));
 
     /// <summary>

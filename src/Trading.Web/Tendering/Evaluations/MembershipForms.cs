@@ -1,5 +1,6 @@
 using Trading.Application.Tendering.Tasks;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Components;
@@ -28,7 +29,8 @@ internal sealed class MembershipForms(PageLocalizer t, FormLot lot)
                     orderby seat.HasWithdrawn descending, seat.AwaySince is null, seat.Number
                     select (seat.Number, LabelOf(seat));
         var isDue = page.Room.Seats.Any(seat => seat.HasWithdrawn) || page.IsDue<ReplaceMember>();
-        return page.MayReplace ? new(Replacement(seats, page.People), EvaluationRoomTab.Report, !isDue) : null;
+        var grounds = ExpertAppointmentRulePack.For(page.Rules.Kind).Cases;
+        return page.MayReplace ? new(Replacement(seats, page.People, grounds), EvaluationRoomTab.Report, !isDue) : null;
     }
 
     public EvaluationTaskForm? OfferDiscussion(EvaluationView room) =>
@@ -59,7 +61,8 @@ internal sealed class MembershipForms(PageLocalizer t, FormLot lot)
         Fixed = new { lot.Lot }, Article = t.Article("评标委员会和评标方法暂行规定 第九条"),
     };
 
-    private CommandForm Replacement(IEnumerable<(int, string)> seats, IEnumerable<CommitteeCandidate> people) => new(
+    private CommandForm Replacement(
+        IEnumerable<(int, string)> seats, IEnumerable<CommitteeCandidate> people, IEnumerable<ExpertAppointmentGround> grounds) => new(
         typeof(ReplaceMember), lot.Target, lot.Labels,
         Choice("number", "更换哪一号评委", seats),
         Radios(
@@ -67,6 +70,7 @@ internal sealed class MembershipForms(PageLocalizer t, FormLot lot)
             Option(ReplacementCause.Unable, t["因健康等原因不能继续评标"])),
         Reason("reason", "具体情况", "写入评标记录，不能收回。"),
         Members("person", "由谁接替", people.Select(SuccessorOf)),
+        CommitteeForms.GroundOf(t, grounds),
         Code("member.employer", "工作单位代码") with
         {
             IsOptional = true, Hint = "没有工作单位的专家留空；单位是投标人或代理机构的，不得进入。抽中的专家以专家库所载为准。",

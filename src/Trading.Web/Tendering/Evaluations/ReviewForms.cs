@@ -56,6 +56,14 @@ internal sealed class ReviewForms(PageLocalizer t, FormLot lot)
         return mayAsk ? new(Reopening(), new("question", "提请复议", "one"), canWait: room.Questioned.IsEmpty) : null;
     }
 
+    public EvaluationTaskForm? OfferMotion(CommitteeModel page)
+    {
+        var acts = (page.Room.Overturnable ?? []).Where(one => !one.Voters.Any(voter => voter == page.Room.Own))
+            .OrderByDescending(one => one.Voters.Length).Select(one => (one.Act.Id, page.TextOf(one.Act))).ToArray();
+        return acts.Length == 0 ? null
+            : new(Motion(acts), new("question", "提请复议", "one"), canWait: !page.IsDue<SupportMotion>(), folds: true);
+    }
+
     private static bool MayPropose(CommitteeModel page) => page.IsChair || page.Room.VotesOnMotions();
 
     private CommandForm Question(IEnumerable<(PartyId, string)> bidders, bool hasCorrections) => new(
@@ -129,6 +137,14 @@ internal sealed class ReviewForms(PageLocalizer t, FormLot lot)
         Fixed = new { lot.Lot }, Article = t.Article("评标委员会和评标方法暂行规定 第二十三条"),
     };
 
+    private CommandForm Motion(IEnumerable<(string, string)> acts) => new(
+        typeof(SupportMotion), lot.Target, lot.Labels,
+        Choice("motion", "撤销哪一项处理，或者同意哪一项提议", acts),
+        Reason("reason", "书面说明", "写入评标报告。"))
+    {
+        Fixed = new { lot.Lot },
+    };
+
     /// <summary>Shows the change in percent, so that the member notices a misread bill.</summary>
     private FieldChoice CorrectionOf((PartyId Bidder, string Name, Money Read, Money Price) bid)
     {
@@ -148,5 +164,6 @@ internal sealed class ReviewForms(PageLocalizer t, FormLot lot)
 
     private static IEnumerable<PartyId> RecipientsIn(CommitteeModel page) => page.Bids.Items.Select(bid => bid.Bidder)
         .Union(page.Room.Corrected.Select(one => one.Bidder))
+        .Union(page.Room.Unheard ?? [])
         .Union(page.Request.PageOf(page.Room.LowPrices, "low").Items.Select(one => one.Bidders[0]));
 }

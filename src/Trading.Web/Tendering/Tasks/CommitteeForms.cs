@@ -14,17 +14,27 @@ namespace Trading.Web.Tendering.Tasks;
 /// <summary>The forms with which officials appoint, reconvene and pay an evaluation committee.</summary>
 internal sealed class CommitteeForms(PageLocalizer t, FormLot lot)
 {
+    /// <summary>
+    /// Asks for the statutory ground of a direct appointment. The field always has a value, because the server accepts
+    /// an appointment without one only from other clients.
+    /// </summary>
+    public static CommandFormField GroundOf(PageLocalizer t, IEnumerable<ExpertAppointmentGround> grounds) => Choice(
+        "ground", "直接确定专家的法定情形",
+        grounds.Select(one => new FieldChoice(one.Id, t.IsEnglish ? one.En : one.Zh)).Prepend(new("none", t["没有直接确定的专家"])))
+        .WithFirstChosen() with { Hint = "直接确定的专家，经监督人员同意之后才能开始评审。" };
+
     /// <param name="isDrawn">Whether the experts come from a draw, so that none may be appointed here.</param>
     /// <param name="handsOver">Whether the handover to the attestation department is signed with the list.</param>
     public CommandForm Appointment(
         IEnumerable<CommitteeCandidate> people, IEnumerable<FieldChoice> attestors,
-        IEnumerable<FieldChoice> supervisors, bool isDrawn, bool isReconvened, bool handsOver) => new(
+        IEnumerable<FieldChoice> supervisors, bool isDrawn, bool isReconvened, bool handsOver,
+        IEnumerable<ExpertAppointmentGround> grounds) => new(
         typeof(FormCommittee), lot.Target, lot.Labels,
         [
             Entries("members", "评标专家和招标人代表", "请至少选择一项。", people.Select(one => EntryOf(one, isReconvened))),
-            .. When(!isDrawn, Line("appointed", "专家不是抽取的，写明直接确定的理由") with
+            .. When(!isDrawn, GroundOf(t, grounds), Line("appointed", "专家不是抽取的，写明直接确定的理由") with
             {
-                Hint = "抽中并参加的专家须全部选上，这里留空；技术复杂、专业性强或者国家有特殊要求的项目才可以直接确定。理由写入档案。",
+                Hint = "抽中并参加的专家须全部选上，这里留空；技术复杂、专业性强或者国家有特殊要求的项目才可以直接确定。理由写入评标报告。",
                 Length = 1000, IsOptional = true,
             }),
             .. OpeningForms.Keepers(attestors, supervisors),

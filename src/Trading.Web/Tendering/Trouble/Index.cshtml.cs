@@ -34,6 +34,9 @@ internal sealed class LotIncidentModel(
     /// <summary>The hearings that this person may see.</summary>
     public ImmutableArray<Hearing> Hearings { get; private set; } = [];
 
+    /// <summary>The first step that waits for this supervisor's answer, or null.</summary>
+    public HoldView? Hold { get; private set; }
+
     /// <summary>The bidders against whom this user can start a hearing, by notifying them of an allegation.</summary>
     public ImmutableArray<PartyId> Bidders { get; private set; } = [];
 
@@ -78,6 +81,7 @@ internal sealed class LotIncidentModel(
         {
             var mine = await Grain.ViewFor(visitor.As(role));
             Hearings = [.. Hearings.Union((mine?.Hearings ?? []).Where(one => one.Lot == Lot.Id))];
+            Hold ??= mine?.Holds?.FirstOrDefault(one => one.Lot == Lot.Id);
             Validities = [.. Validities.Union((mine?.Validities ?? []).Where(one => one.Lot == Lot.Id))];
             foreach (var action in (mine?.Offered ?? []).Where(one =>
                 one.Lot == Lot.Id && one.Command != "order_reevaluation" && !Offered.ContainsKey(one.Command)))
@@ -90,6 +94,14 @@ internal sealed class LotIncidentModel(
         if (MayMoveDeadline)
         {
             Offered = Offered.Add("keep_deadline", Role.Tenderee);
+        }
+
+        if (Hold is { } hold)
+        {
+            Offered = Offered.Add("answer_hold", Role.Supervisor);
+            var places = hold.Acts.SelectMany(act => act.Without ?? []).Concat(hold.Ranking ?? []).Select(one => one.Bidder);
+            var members = (hold.Members ?? []).Select(one => one.Party);
+            await LoadPartyNames([.. places, .. members, .. hold.Acts.Select(act => act.Bidder).OfType<PartyId>()], cancellation);
         }
 
         var bonds = await Grain.BondsOf(Lot.Id);
@@ -115,8 +127,12 @@ internal sealed class LotIncidentModel(
         var forms = new IncidentForms(t, Tender.Id, Lot.Id, Lot.Name, role);
         var hearings = new HearingForms(t, Tender.Id, Lot.Id, Lot.Name, role, pending);
         var winner = Lot.Result?.Winner is { } party ? NameOf(party) : "";
+        var holds = new HoldForms(t, Tender.Id, Lot.Id, Lot.Name);
         return
         [
+            .. Hold is { } hold
+                ? [holds.Answer(hold.Number, holds.ConsequenceOf(hold.Objection), hold.Objection == HoldObjection.Annulment)]
+                : Array.Empty<CommandForm>(),
             forms.Keep(Tender.Name), forms.Custody(), forms.Postpone(), hearings.Answer(), hearings.Decide(),
             hearings.Open(Bidders.Select(one => (one, NameOf(one))), Forfeitures), hearings.Withdraw(),
             .. ValidityForms(forms), forms.Terminate(Grounds, Upheld.Any()), forms.Annul(),

@@ -324,7 +324,7 @@ public sealed class LedgerRulesTests
         scenario = scenario.When(By(tenderee, new WaiveForfeiture(A, "不可抗力") { Facts = Revoked })).When(By(Actor.Platform, new NoteConsortia([new JointBidder(A, [B])])));
         scenario.AssertBalanced();
         scenario = scenario.When(By(Actor.Platform, new ShareAccount())).When(By(Actor.Platform, new BookLines(scenario.State.Terms!, [Line("11", "2026-11-23", 1)], [])));
-        GoldenFiles.Write("ledger", scenario.Events.Add(new ManualPaymentMatched("-12", ["11"]) { At = Deadline, By = Actor.Platform }));
+        GoldenFiles.Write("ledger", scenario.Events.Add(new WaiverAnswered(A, true, "理由属实") { At = Deadline, By = Actor.Platform }).Add(new ManualPaymentMatched("-12", ["11"]) { At = Deadline, By = Actor.Platform }));
         GoldenFiles.Check<LedgerEvent>("ledger");
         Assert.All(EventCodec<LedgerEvent>.Instance.Types, type => Assert.Contains(type, AuditTrailTitles.Types));
         scenario.AssertBalanced();

@@ -100,11 +100,35 @@ public sealed class LotDepositTests
         Held.AssertRefused(Waive(B), LedgerRefusal.NoForfeiturePending);
         var waived = Held.When(Waive(A));
         Assert.Equal([A], Forgone(later, waived));
-        waived.When(Refund(Bonds(later), waived, "1"));
+        waived.AssertRefused(Refund(Bonds(later), waived, "1"), LedgerRefusal.DepositIsNeeded);
         waived.AssertRefused(Forfeit(later, A, "contract_refused"), LedgerRefusal.ForfeitureDecided);
 
         CommandEnvelope<LedgerCommand> Waive(PartyId party) =>
             By(Tenderee, new WaiveForfeiture(party, "招标人变更了合同条件") { Facts = ForfeitureRules.FactsOf(Bonds(later), party) });
+    }
+
+    [Fact]
+    public void A_released_deposit_waits_five_days_for_the_supervisor_who_can_cancel_the_release()
+    {
+        var refused = RefuseContract(TenderStageFixture.Awarded);
+        var waiver = At(Tenderee, new WaiveForfeiture(A, "有正当理由") { Facts = ForfeitureRules.FactsOf(Bonds(refused), A) });
+        var waived = Held.When(waiver);
+        Assert.Equal([true, true, false], new[] { 0, 5, 6 }.Select(days => IsNeeded(waived, refused.After(TimeSpan.FromDays(days)))));
+        Assert.False(IsNeeded(waived.When(Answer(true)), refused));
+        waived.AssertRefused(Answer(false) with { ReceivedAt = refused.Now.AddDays(6) }, LedgerRefusal.NoForfeiturePending);
+
+        var cancelled = waived.When(Answer(false));
+
+        Assert.True(IsNeeded(cancelled, refused.After(TimeSpan.FromDays(6))));
+        cancelled.AssertRefused(waiver, LedgerRefusal.WaiverRefused);
+        Assert.IsType<DepositKept>(cancelled.AssertSingleEvent(Forfeit(refused, A, "contract_refused")));
+        Assert.Null(ForfeitureRules.FactsOf(Bonds(AwardSteps.UnderRevision(refused, 12)), A)!.HeldUntil);
+
+        CommandEnvelope<LedgerCommand> At(Actor actor, LedgerCommand command) => By(actor, command) with { ReceivedAt = refused.Now };
+        CommandEnvelope<LedgerCommand> Answer(bool isApproved) =>
+            At(TestParticipants.Supervisor.As(Role.Supervisor), new AnswerWaiver(A, isApproved, "经核实"));
+        static bool IsNeeded(Story ledger, TenderScenario tender) =>
+            LotDeposits.DutiesOf(Bonds(tender), LedgerView.Of(ledger.State)).Single(one => one.Party == A).IsNeeded;
     }
 
     [Theory]

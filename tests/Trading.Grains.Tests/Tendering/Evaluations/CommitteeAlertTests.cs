@@ -187,7 +187,8 @@ public sealed class CommitteeAlertTests
         Assert.Equal(panel.RoomOf(2).Declined!.Value.Single().Read, PriceOf(filed));
         Assert.Equal("已对照原件", FindInReport(filed, AlertKind.Correction).Outcome());
         Assert.Contains("checking_overridden", Warnings(filed));
-        Assert.Single(panel.Replace(3, CommitteeScenario.Reserves[0]).Evaluation.Decisions);
+        Assert.Single(panel.Replace(4, CommitteeScenario.Reserves[0]).Evaluation.Decisions);
+        Assert.Empty(panel.Replace(3, CommitteeScenario.Reserves[0]).Evaluation.Decisions);
     }
 
     [Fact]

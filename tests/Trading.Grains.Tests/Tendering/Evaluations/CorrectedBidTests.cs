@@ -82,7 +82,7 @@ public sealed class CorrectedBidTests
         Assert.Equal(
             (_party, PriceCorrectionRules.Ground, "评标委员会和评标方法暂行规定 第十九条、第二十二条"),
             (rejection.Bidder, rejection.Grounds.Single().Ground, rejection.Grounds.Single().Source));
-        Assert.Null(CommitteeFixture.Of(closed).Review!.Corrections);
+        Assert.False(Assert.Single(CommitteeFixture.Of(closed).Review!.Corrections!.Value).Stated.Confirmed);
         Assert.Equal(2, EvaluatedBidSelector.Of(closed.State, closed.State.Lots[TestTenderTerms.Lot]).Count());
     }
 
@@ -175,6 +175,7 @@ public sealed class CorrectedBidTests
         {
             Transaction = Trading.Evaluation.Scoring.TransactionKind.Works,
             Name = "测试办法",
+            AnswersMoveBenchmark = true,
             Steps = ["stage review", "let benchmark = mean(quoted)", stage, "rank abs(quoted - benchmark) up"],
         }));
         var asked = scenario.When(CommitteeFixture.MemberActor(0), Ask(scenario));

@@ -40,11 +40,12 @@ public sealed class StepMethodEvaluationTests
         Assert.Equal(unknown, LateRejections.FindUnknownGround(TermsOf($"stage review|stage detailed_review {ground}|rank quoted up")));
 
     [Theory]
-    [InlineData("law.correction", true)]
-    [InlineData("law.response", false)]
-    public void The_report_points_out_a_bid_that_members_rejected_over_a_correction(string ground, bool isPointedOut)
+    [InlineData("law.correction", 12, true)]
+    [InlineData("law.correction", 13, false)]
+    [InlineData("law.response", 12, false)]
+    public void The_report_points_out_a_bid_that_left_the_benchmark_over_a_correction(string ground, int edition, bool isPointedOut)
     {
-        var report = Finish(RejectA(Begin(Fixed, Prices), ground).EndReview()).Play.Text(IssuedKind.EvaluationReport);
+        var report = Finish(RejectA(MemberActScenarios.Begin(TermsOf(Fixed), edition, Prices), ground).EndReview()).Play.Text(IssuedKind.EvaluationReport);
 
         Assert.Equal(isPointedOut, report.Contains("不再计入基准价", StringComparison.Ordinal));
     }
@@ -206,7 +207,7 @@ public sealed class StepMethodEvaluationTests
         var entered = reviewed.Carry(new EnterFigures(reviewed.Lot.Id, [new("单价比", Party('A').Value, 85)]));
 
         Assert.Contains(entered.RoomOf(1).Findings, one => one.Finding.Id == $"method excluded {Party('A')}");
-        var published = Publish(Finish(entered.EndReview()).Play);
+        var published = Publish(Finish(AskA(entered).EndReview()).Play);
         IssuedDocumentFixture.AssertContains(
             published.Text(IssuedKind.EvaluationReport), "|通过，其后按评标办法排除", "|不参加排序|", "单价比为 85", "|单价比|85", "|投标报价低者在前");
         VerifyArchives(published);

@@ -15,6 +15,7 @@ public sealed record DeclareInterest(LotId Lot, SignedText Statement, string Cer
         var member = MemberCommandContext.Of(act, Statement, Certificate, RecusalRecord.Parse, EvaluationStage.Recusal);
         var refusal = member.Refusal
             ?? (member.Seat.Declared is not null ? EvaluationRefusal.AlreadyDeclared : null)
+            ?? (HoldRules.AwaitsApproval(act.Lot, member.Seat) ? TenderRefusal.StepAwaitsSupervisor : null)
             // Check conflicts again: the facts about a member may have changed since the appointment.
             ?? (member.Record.HasInterest ? null : CommitteeRules.CheckConflicts(act.Tender, act.Lot, [member.Seat.Member]));
         return refusal is not null ? refusal : new InterestDeclared(

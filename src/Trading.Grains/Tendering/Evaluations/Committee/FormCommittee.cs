@@ -28,13 +28,16 @@ public sealed record FormCommittee(
     ImmutableArray<Digest>? Drawn = null, string? Appointed = null, int? Edition = null, ImmutableArray<Digest>? Readers = null,
     ImmutableArray<CommitteeDraw>? Draws = null) : CommitteeCommand(Lot)
 {
+    /// <summary>The statutory ground for appointing experts directly; see <see cref="DirectAppointment.Ground"/>.</summary>
+    public string? Ground { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var members = Members;
         // A partial re-evaluation repeats no anonymous scoring, so it needs no new bid codes and its members may know
         // the bidders' names.
         var isPartial = PartialReevaluation.ScopeOf(act.Lot) is not null;
-        var refusal = (act.Lot.Evaluation is not null ? TenderRefusal.CommitteeNamed : null)
+        var refusal = (act.Lot.Evaluation is not null && !HoldRules.MayFormAgain(act.Lot) ? TenderRefusal.CommitteeNamed : null)
             ?? DecryptionWindowRules.CheckSession(act.Tender, act.Id, Session)
             ?? ((Blinding is not null) == (act.Terms.IsBlind == true)
                 ? null : TenderRefusal.SessionMalformed.With("field", "blinding"))
@@ -51,12 +54,43 @@ public sealed record FormCommittee(
                 && QualificationRules.IsAwaited(act.Tender, act.Lot)
                 ? EvaluationRefusal.QualificationsAwaited
                 : null);
-        return refusal is not null ? refusal
-            : new CommitteeFormed(
-                act.Id, PartialReevaluation.InSeatOrder(act.Lot, members), Session!, Blinding, HasBill, Drawn, Appointed, Edition, Readers, Draws)
-            {
-                At = act.At, By = act.Actor, HasTalks = ProcurementMethodDefinition.Of(act.Tender).HasTalks ? true : null,
-            };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var direct = FindAppointment(act);
+        if (direct?.Check(act) is { } unlawful)
+        {
+            return unlawful;
+        }
+
+        var formed = new CommitteeFormed(
+            act.Id, PartialReevaluation.InSeatOrder(act.Lot, members), Session!, Blinding, HasBill, Drawn, Appointed,
+            Edition, Readers, Draws)
+        {
+            At = act.At, By = act.Actor, Direct = direct,
+            HasTalks = ProcurementMethodDefinition.Of(act.Tender).HasTalks ? true : null,
+        };
+        return ImmutableArray.Create<TenderEvent>(formed).AddRange(direct?.Hold(act, members) ?? []);
+    }
+
+    /// <summary>Finds the experts whom neither a draw nor an earlier evaluation put on the committee.</summary>
+    private DirectAppointment? FindAppointment(LotCommandContext act)
+    {
+        if (!new CommitteeSwitches(Edition).ReportsAppointments || Draws is { IsEmpty: false }
+            || ReevaluationRules.DrawnExperts(act.Lot, Drawn) is not { } drawn)
+        {
+            return null;
+        }
+
+        ImmutableArray<int> seats =
+        [
+            .. from one in Members.Index()
+               where one.Item.Kind == MemberKind.Expert && !drawn.Contains(one.Item.Certificate)
+               select one.Index + 1,
+        ];
+        return seats.IsEmpty ? null : new(seats, Appointed!, Ground, act.At);
     }
 
     /// <summary>
@@ -125,6 +159,9 @@ public sealed record CommitteeFormed(
     /// <summary>True if the panel negotiates before final offers; otherwise null.</summary>
     public bool? HasTalks { get; init; }
 
+    /// <summary>The appointment of the experts who were not drawn; null if there are none, and in older events.</summary>
+    public DirectAppointment? Direct { get; init; }
+
     internal override Lot Evolve(Lot lot) => lot with
     {
         Evaluation = ReevaluationRules.Inherit(
@@ -138,5 +175,8 @@ public sealed record CommitteeFormed(
     };
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>
-        new FormCommittee(Lot, Members, Session, Blinding, HasBill, Drawn, Appointed, Edition, Readers, Draws);
+        new FormCommittee(Lot, Members, Session, Blinding, HasBill, Drawn, Appointed, Edition, Readers, Draws)
+        {
+            Ground = Direct?.Ground,
+        };
 }

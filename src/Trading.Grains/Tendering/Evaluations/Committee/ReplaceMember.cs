@@ -19,6 +19,9 @@ public sealed record ReplaceMember(
     LotId Lot, int Number, CommitteeMember Member, ReplacementCause Cause, string Reason, ImmutableArray<Digest>? Drawn = null, Digest? Blinding = null)
     : CommitteeCommand(Lot)
 {
+    /// <summary>The statutory ground for an expert who was not drawn; see <see cref="DirectAppointment.Ground"/>.</summary>
+    public string? Ground { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         if (MemberCommandContext.CheckSeat(act.Lot, Number) is { } unknown)
@@ -36,8 +39,24 @@ public sealed record ReplaceMember(
                         ? null
                         : TenderRefusal.SessionMalformed.With("field", "blinding"))
                     ?? (Blinding is null ? null : BlindBidOrdering.CheckKeyLeft(act.Lot));
-        return refusal is not null ? refusal
-            : new MemberReplaced(act.Id, Number, Member, Cause, Reason, Drawn, Blinding) { At = act.At, By = act.Actor };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var isDirect = act.Lot.Evaluation.Rules.ReportsAppointments
+            && Member.Kind == MemberKind.Expert && Drawn?.Contains(Member.Certificate) == false;
+        var direct = isDirect ? new DirectAppointment([Number], Reason, Ground, act.At) : null;
+        if (direct?.Check(act) is { } unlawful)
+        {
+            return unlawful;
+        }
+
+        var replaced = new MemberReplaced(act.Id, Number, Member, Cause, Reason, Drawn, Blinding)
+        {
+            At = act.At, By = act.Actor, Direct = direct,
+        };
+        return ImmutableArray.Create<TenderEvent>(replaced).AddRange(direct?.Hold(act, members) ?? []);
     }
 
     /// <summary>
@@ -72,6 +91,9 @@ public sealed record MemberReplaced(
     LotId Lot, int Number, CommitteeMember Member, ReplacementCause Cause, string Reason, ImmutableArray<Digest>? Drawn = null, Digest? Blinding = null)
     : CommitteeEvent(Lot)
 {
+    /// <summary>The appointment of an expert who was not drawn; otherwise null, as in older events.</summary>
+    public DirectAppointment? Direct { get; init; }
+
     internal override Evaluation Evolve(Evaluation evaluation) => Election.Leave(evaluation, Number).Replace(this) with
     {
         FormerMembers = evaluation.FormerMembers.AddRange(
@@ -82,7 +104,8 @@ public sealed record MemberReplaced(
                 seat.Sheets.Any() || evaluation.Stage is EvaluationStage.Summary or EvaluationStage.Signing)),
     };
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new ReplaceMember(Lot, Number, Member, Cause, Reason, Drawn, Blinding);
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new ReplaceMember(Lot, Number, Member, Cause, Reason, Drawn, Blinding) { Ground = Direct?.Ground };
 }
 
 /// <summary>A member who was replaced during the evaluation.</summary>

@@ -4,13 +4,23 @@ using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Evaluations;
 
-/// <summary>Records that an invited bidder demonstrated or was absent. The record can be replaced until a member submits scores.</summary>
+/// <summary>
+/// Records that an invited bidder demonstrated or was absent. The chair can replace the record until a member submits
+/// scores. Another member's opposite record is a vote to overturn the chair's.
+/// </summary>
 [Act("记录演示情况", "The chair records a bidder's demonstration or its absence.")]
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record RecordDemonstration(LotId Lot, PartyId Bidder, DemonstrationOutcome Outcome) : CommitteeCommand(Lot)
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
+        var invited = DemonstrationRules.Of(act.Lot.Evaluation, Bidder);
+        if (MemberActs.Opposed(act, MemberActKind.Demonstration, Bidder) is { } record
+            && IsComplete(invited!, act.At) && Outcome.IsAbsent != invited!.Outcome!.IsAbsent)
+        {
+            return new SupportMotion(Lot, record.Id, Outcome.Note ?? "记录与实际情况不符。").Decide(act, Outcome);
+        }
+
         var member = MemberCommandContext.Of(act, null, EvaluationStage.Scoring);
         if (member.Refusal is { } early)
         {
@@ -23,7 +33,6 @@ public sealed record RecordDemonstration(LotId Lot, PartyId Bidder, Demonstratio
             return notLeader;
         }
 
-        var invited = DemonstrationRules.Of(evaluation, Bidder);
         var isScored = evaluation.Seats.Any(seat => seat.Committed is not null || seat.Kept is not null);
         if (invited is null)
         {
@@ -44,6 +53,11 @@ public sealed record RecordDemonstration(LotId Lot, PartyId Bidder, Demonstratio
         if (Outcome.IsAbsent && act.At < invited.End())
         {
             return EvaluationRefusal.DemonstrationRunning;
+        }
+
+        if (MemberActs.WasOverturned(evaluation, MemberActs.DemonstrationId(invited, Outcome.IsAbsent)))
+        {
+            return EvaluationRefusal.ActOverturned;
         }
 
         return new DemonstrationRecorded(act.Id, Bidder, Outcome) { At = act.At, By = act.Actor };

@@ -5,7 +5,10 @@ using Trading.Grains.Tenders;
 
 namespace Trading.Grains.Evaluations;
 
-/// <summary>Masks, for all members, a page that identifies the bidder during blind scoring (暗标).</summary>
+/// <summary>
+/// Masks, for all members, a page that identifies the bidder during blind scoring (暗标). Masking a whole readable file
+/// takes this command, or <see cref="SupportMotion"/>, from a majority.
+/// </summary>
 [Act("遮盖泄露身份的页面", "Masks, for all members, a page that identifies the bidder during blind scoring.")]
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record CoverPage(LotId Lot, CoveredPage Page, string Reason) : CommitteeCommand(Lot)
@@ -14,6 +17,9 @@ public sealed record CoverPage(LotId Lot, CoveredPage Page, string Reason) : Com
     public const int MaximumCovered = 2_000;
 
     private const int MaximumPage = 100_000;
+
+    /// <summary>True if the page is a whole file that cannot be shown anonymously. Set by the server.</summary>
+    public bool? IsUnreadable { get; init; }
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
@@ -37,7 +43,7 @@ public sealed record CoverPage(LotId Lot, CoveredPage Page, string Reason) : Com
         var isInBlindPart = BlindCodeAssigner.CodesOf(act.Tender, act.Lot)
             .Any(code => EvaluationViews.PartsOf(act.Lot, code.Bidder)
                 .Any(part => part.Part == BlindCodeAssigner.Part && part.Content == Page.Content));
-        if (!isInBlindPart || evaluation.Covered.Length >= MaximumCovered)
+        if (!isInBlindPart || evaluation.Masks.Length >= MaximumCovered)
         {
             return EvaluationRefusal.PageUnknown;
         }
@@ -48,7 +54,26 @@ public sealed record CoverPage(LotId Lot, CoveredPage Page, string Reason) : Com
             return ImmutableArray<TenderEvent>.Empty;
         }
 
-        return new PageCovered(act.Id, member.Seat.Number, Page, Reason) { At = act.At, By = act.Actor };
+        if (BlindMasks.ProposalOf(act.Tender, act.Lot, Page) is { } proposal)
+        {
+            return new SupportMotion(Lot, proposal.Id, Reason).Decide(act);
+        }
+
+        var covered = new PageCovered(act.Id, member.Seat.Number, Page, Reason) { At = act.At, By = act.Actor };
+        if (!BlindMasks.NeedsMajority(evaluation, member.Seat.Number, Page, IsUnreadable == true))
+        {
+            return covered;
+        }
+
+        if (member.Seat.MotionVotes >= CommitteeMotion.MaximumVotesPerMember)
+        {
+            return EvaluationRefusal.MotionVotedAlready;
+        }
+
+        var motion = new CommitteeMotion { Act = BlindMasks.ProposalId(evaluation.Masks.Length + 1) };
+        return ImmutableArray.Create<TenderEvent>(
+            covered with { IsProposal = true },
+            new MotionSupported(act.Id, member.Seat.Number, motion, Reason) { At = act.At, By = act.Actor });
     }
 }
 
@@ -57,7 +82,15 @@ public sealed record CoverPage(LotId Lot, CoveredPage Page, string Reason) : Com
 [ReplayCheck("closed-sheets")]
 public sealed record PageCovered(LotId Lot, int Member, CoveredPage Page, string Reason) : CommitteeEvent(Lot)
 {
-    internal override Evaluation Evolve(Evaluation evaluation) => evaluation with { Covered = evaluation.Covered.Add(Page) };
+    /// <summary>True if the mask takes effect only with a majority; otherwise null.</summary>
+    public bool? IsProposal { get; init; }
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new CoverPage(Lot, Page, Reason);
+    internal override Evaluation Evolve(Evaluation evaluation) => evaluation with
+    {
+        Masks = evaluation.Masks.Add(this), Covered = IsProposal == true ? evaluation.Covered : evaluation.Covered.Add(Page),
+    };
+
+    // A whole file that one member masked alone was unreadable.
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new CoverPage(Lot, Page, Reason) { IsUnreadable = IsProposal is null };
 }

@@ -34,6 +34,9 @@ public sealed record FileReport(LotId Lot, string? Matters, string? Uncleared = 
     /// <summary>The lot's current collusion indicators and advisory hints. Set by the server.</summary>
     public ImmutableArray<ExternalAlert>? Alerts { get; init; }
 
+    /// <summary>The bidders for which the ledger shows no valid deposit; null if there are none. Set by the server.</summary>
+    public ImmutableArray<PartyId>? Unsecured { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var member = MemberCommandContext.Of(
@@ -51,6 +54,7 @@ public sealed record FileReport(LotId Lot, string? Matters, string? Uncleared = 
             ?? (MajorityScoreRules.Undecided(act.Tender, act.Lot) is { } open
                 ? EvaluationRefusal.ObjectiveUndecided.With("bidder", open.Bidder).With("item", open.Item.Id) : null)
             ?? FigureRules.CheckComplete(act.Tender, act.Lot)
+            ?? FigureRules.CheckHeard(act)
             ?? (EvaluationFindings.Unanswered(act.Tender, lot) is [var finding, ..]
                 ? EvaluationRefusal.FindingUnanswered.With("finding", finding.Id) : null)
             ?? CandidateOpinion.Check(act.Tender, act.Lot, Opinions ?? [])
@@ -59,7 +63,7 @@ public sealed record FileReport(LotId Lot, string? Matters, string? Uncleared = 
             : new ReportFiled(act.Id, TieVote.Apply(
                 act.Tender, act.Lot, EvaluationReport.Of(act.Tender, lot, Matters, isAwaited ? Uncleared : null).With(Opinions), Ties))
             {
-                At = act.At, By = act.Actor, Alerts = changedAlerts,
+                At = act.At, By = act.Actor, Alerts = changedAlerts, Unsecured = act.Terms.Bond.Fen > 0 ? Unsecured : null,
             };
     }
 }
@@ -73,12 +77,15 @@ public sealed record ReportFiled(LotId Lot, EvaluationReport Report) : Committee
     /// </summary>
     public ImmutableArray<ExternalAlert>? Alerts { get; init; }
 
+    /// <summary>The bidders for which the ledger showed no valid deposit; null if there were none.</summary>
+    public ImmutableArray<PartyId>? Unsecured { get; init; }
+
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation.With(Alerts) with { Report = this };
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new FileReport(Lot, Report.Matters, Report.Clearing?.Missing)
     {
         Opinions = Report.Result?.Opinions,
         Ties = Report.Result?.Ties,
-        Alerts = Alerts,
+        Alerts = Alerts, Unsecured = Unsecured,
     };
 }

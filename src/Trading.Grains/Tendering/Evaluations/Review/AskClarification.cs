@@ -45,7 +45,8 @@ public sealed record AskClarification(
             ? PriceCorrectionRules.PriceOf(act.Tender, act.Lot, Bidder) : null;
         if (MemberCommandContext.CheckLeader(evaluation, member.Seat) is { } notLeader)
         {
-            return notLeader;
+            return MemberActs.Opposed(act, MemberActKind.Request, Bidder) is { } unanswered
+                ? new SupportMotion(Lot, unanswered.Id, Text).Decide(act) : notLeader;
         }
 
         if (!PreliminaryReviewRules.IsReviewed(act, Bidder.Value))

@@ -25,6 +25,12 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
+        if (MemberActs.Opposed(act, MemberActKind.Competition) is { } finding
+            && Competition is { } own && own.IsSufficient != act.Lot.Evaluation!.Review!.Competition!.IsSufficient)
+        {
+            return new SupportMotion(Lot, finding.Id, own.Reasons).Decide(act);
+        }
+
         var member = MemberCommandContext.Of(act, null, EvaluationStage.Review);
         if (member.Refusal is { } early)
         {
@@ -56,10 +62,7 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
             EvaluatedBidSelector.BeforeCommittee(act.Tender, act.Lot)
                 .Select(bid => bid.Bidder)
                 .Where(bidder => rejections.All(one => one.Bidder != bidder)));
-        var byPack = evaluation.Talks is null ? ShortlistRules.CheckMinimumSize(act.Tender, conforming)
-            : TenderTimeLimitCalculator.FindRulePack(act.Tender)
-                .CheckSuppliers(conforming, areLastOffers: true, act.Terms.Talks?.TwoSuffice);
-        var competes = byPack
+        var competes = CheckByPack(act.Tender, act.Lot, conforming)
             ?? CommitteeRules.RulePackOf(act.Tender, act.Lot).Check(EvaluationThresholdIds.CompetingBids, conforming);
         var entrants = BidScreening.Refill(act.Tender, act.Lot, rejections);
         var competition = entrants.IsEmpty ? Competition : null;
@@ -84,9 +87,16 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
             return EvaluationRefusal.CompetitionNotAsked;
         }
 
-        if (competition is { IsSufficient: true } && CheckConformingMinimum(act, byPack, conforming) is { } tooFew)
+        var tooFew = CheckConformingMinimum(act.Tender, act.Lot, conforming);
+        if (competition is { IsSufficient: true } && tooFew is not null)
         {
             return tooFew;
+        }
+
+        if (competition is not null && tooFew is null
+            && MemberActs.WasOverturned(evaluation, MemberActs.CompetitionId(conforming, competition)))
+        {
+            return EvaluationRefusal.ActOverturned;
         }
 
         // The review waits for bid checking to finish, because price corrections are not known until then.
@@ -100,10 +110,11 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
             return EvaluationRefusal.SignUnanswered.With("finding", sign.Id);
         }
 
-        var corrections = PriceCorrectionRules.Confirmed(act.Tender, act.Lot)
-            .RemoveAll(one => rejections.Any(rejected => rejected.Bidder.Value == one.Bidder));
+        var gone = rejections.Select(one => one.Bidder).Except(LateRejections.Of(act.Lot, rejections)).ToHashSet();
+        var corrections = PriceCorrectionRules.Counted(act.Tender, act.Lot, rejections)
+            .RemoveAll(one => gone.Contains(new PartyId(one.Bidder)));
         if (competition is not { IsSufficient: false }
-            && FigureRules.CheckComplete(act.Tender, act.Lot) is { } incomplete)
+            && (FigureRules.CheckComplete(act.Tender, act.Lot) ?? FigureRules.CheckHeard(act)) is { } incomplete)
         {
             return incomplete;
         }
@@ -130,7 +141,8 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
     private static Refusal? CheckRejections(
         LotCommandContext act, Evaluation evaluation, ImmutableArray<Rejection> rejections, bool hasBidsToRank)
     {
-        if (rejections.FirstOrDefault(one => !HadChanceToClarify(evaluation, one.Bidder, act.At)) is { } unclarified)
+        var own = rejections.ExceptBy(HoldRules.Rejections(act.Tender, act.Lot).Select(one => one.Bidder), one => one.Bidder);
+        if (own.FirstOrDefault(one => !evaluation.HasHeard(one.Bidder, act.At)) is { } unclarified)
         {
             return EvaluationRefusal.ClarificationNotGiven.With("bidder", unclarified.Bidder);
         }
@@ -150,16 +162,16 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
     }
 
     /// <summary>Refuses the committee's finding of sufficient competition where the law does not allow it.</summary>
-    private static Refusal? CheckConformingMinimum(LotCommandContext act, LimitCheck? byPack, int conforming)
+    internal static Refusal? CheckConformingMinimum(Tender tender, Lot lot, int conforming)
     {
-        var minimum = byPack ?? CommitteeRules.RulePackOf(act.Tender, act.Lot)
+        var minimum = CheckByPack(tender, lot, conforming) ?? CommitteeRules.RulePackOf(tender, lot)
             .CheckIfDefined(EvaluationThresholdIds.ConformingBids, conforming);
         if (minimum is { IsKept: false } few)
         {
             return EvaluationRefusal.TooFewConform with { Article = few.Article };
         }
 
-        if (act.Terms.Reservation is not null)
+        if (lot.Terms!.Reservation is not null)
         {
             return EvaluationRefusal.TooFewConform with { Article = $"{SmeReservation.Source} 第十条" };
         }
@@ -167,8 +179,10 @@ public sealed record CloseReview(LotId Lot, Competition? Competition) : Committe
         return null;
     }
 
-    private static bool HadChanceToClarify(Evaluation evaluation, PartyId bidder, DateTimeOffset now) =>
-        evaluation.Clarifications.Any(one => one.Asked.Bidder == bidder && one.IsOver(now));
+    private static LimitCheck? CheckByPack(Tender tender, Lot lot, int conforming) => lot.Evaluation!.Talks is null
+        ? ShortlistRules.CheckMinimumSize(tender, conforming)
+        : TenderTimeLimitCalculator.FindRulePack(tender)
+            .CheckSuppliers(conforming, areLastOffers: true, lot.Terms!.Talks?.TwoSuffice);
 }
 
 /// <summary>The chair closed the preliminary review.</summary>

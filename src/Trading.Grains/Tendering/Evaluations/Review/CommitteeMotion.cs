@@ -9,8 +9,8 @@ using Trading.Grains.Tenders;
 namespace Trading.Grains.Evaluations;
 
 /// <summary>
-/// A proposal to override bid checking: a new bill mapping, or a decision on a price correction. It takes effect when
-/// more than half of the members have sent the same command.
+/// A proposal to override bid checking or one member's act: a new bill mapping, a decision on a price correction, or
+/// one of <see cref="MemberActs"/>. It takes effect when more than half of the members have supported it.
 /// </summary>
 /// <param name="Columns">The proposed mapping; null for a price correction.</param>
 /// <param name="Bidder">The bidder of the price correction; null for a mapping.</param>
@@ -21,6 +21,12 @@ public sealed record CommitteeMotion(
 {
     /// <summary>The maximum number of votes on motions that one member can cast.</summary>
     internal const int MaximumVotesPerMember = 50;
+
+    /// <summary>The id of the member's act that the motion concerns; null for a motion on bid checking.</summary>
+    public string? Act { get; init; }
+
+    /// <summary>The record of a demonstration that the voter proposes instead of the chair's, or null.</summary>
+    public DemonstrationOutcome? Outcome { get; init; }
 
     /// <summary>Records a member's vote, followed by the motion's effect if the vote completes a majority.</summary>
     /// <param name="carry">Builds the effect from the motion's first vote, which has the proposer's reason.</param>
@@ -46,16 +52,23 @@ public sealed record CommitteeMotion(
     /// <summary>Whether the motion can still carry, and the member has not voted on its bid or mapping.</summary>
     internal bool AwaitsVoteOf(Tender tender, Lot lot, Seat seat)
     {
-        var hasVoted = lot.Evaluation!.MotionVotes.Any(one => one.Member == seat.Number && one.Motion.Bidder == Bidder);
+        var hasVoted = lot.Evaluation!.MotionVotes.Any(one => one.Member == seat.Number && HasSameSubject(one.Motion));
         if (hasVoted || seat.MotionVotes >= MaximumVotesPerMember)
         {
             return false;
+        }
+
+        if (Act is not null)
+        {
+            return MemberActs.Of(tender, lot).Any(one => one.Id == Act);
         }
 
         return this is { Bidder: { } bidder, Price: { } price, IsConfirmed: { } isConfirmed }
             ? new DecideCorrection(lot.Id, bidder, price, isConfirmed, Reason: "").IsPossible(tender, lot)
             : BillColumnMappingRules.Check(lot) is null;
     }
+
+    internal bool HasSameSubject(CommitteeMotion other) => other.Act == Act && (Act is not null || other.Bidder == Bidder);
 
     internal static bool IsMajority(int votes, Evaluation evaluation) => votes * 2 > evaluation.Seats.Length;
 
@@ -67,7 +80,7 @@ public sealed record CommitteeMotion(
     {
         if (Columns is not { } columns)
         {
-            return $"{Bidder} {Price} {IsConfirmed}";
+            return Act ?? $"{Bidder} {Price} {IsConfirmed}";
         }
 
         var parts = columns.Mapped().Select(one => $"column {one.Column} {one.Heading}")
@@ -95,15 +108,24 @@ public sealed record MotionSupported(LotId Lot, int Member, CommitteeMotion Moti
         }
 
         // A new mapping recomputes every correction, so it ends the votes on them too.
-        return voted with { MotionVotes = Motion.Columns is null ? voted.MotionVotes.RemoveAll(HasSameSubject) : [] };
+        return voted with
+        {
+            MotionVotes = Motion.Columns is null ? voted.MotionVotes.RemoveAll(HasSameSubject) : [],
+            CorrectionVotes = Motion.Price is null ? voted.CorrectionVotes
+                : voted.CorrectionVotes.RemoveAll(HasSameSubject).AddRange(Motion.VotesIn(voted)),
+        };
     }
 
-    private bool HasSameSubject(MotionSupported other) => other.Motion.Bidder == Motion.Bidder;
+    private bool HasSameSubject(MotionSupported other) => Motion.HasSameSubject(other.Motion);
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => Motion.Columns is { } columns
-        ? new RemapBill(Lot, columns, Reason)
-        : new DecideCorrection(
-            Lot, Motion.Bidder.GetValueOrDefault(), Motion.Price.GetValueOrDefault(), Motion.IsConfirmed == true, Reason);
+    internal override TenderCommand ToCommand(IReplayContext replay) => Motion switch
+    {
+        { Outcome: { } outcome, Bidder: { } bidder } => new RecordDemonstration(Lot, bidder, outcome),
+        { Act: { } act } => new SupportMotion(Lot, act, Reason),
+        { Columns: { } columns } => new RemapBill(Lot, columns, Reason),
+        _ => new DecideCorrection(
+            Lot, Motion.Bidder.GetValueOrDefault(), Motion.Price.GetValueOrDefault(), Motion.IsConfirmed == true, Reason),
+    };
 }
 
 /// <summary>A motion that has no majority yet.</summary>
@@ -111,10 +133,12 @@ public sealed record MotionSupported(LotId Lot, int Member, CommitteeMotion Moti
 /// <param name="Reason">The proposer's reason.</param>
 public sealed record OpenMotion(CommitteeMotion Motion, ImmutableArray<int> Voters, string Reason)
 {
-    /// <summary>Returns the committee's open motions, those with the most votes first; null if there are none.</summary>
-    internal static ImmutableArray<OpenMotion>? In(Evaluation evaluation) => evaluation.MotionVotes.IsEmpty ? null :
+    /// <summary>Returns the open motions on bid checking, those with the most votes first; null if there are none.</summary>
+    internal static ImmutableArray<OpenMotion>? In(Evaluation evaluation) =>
+        evaluation.MotionVotes.All(vote => vote.Motion.Act is not null) ? null :
     [
         .. from vote in evaluation.MotionVotes
+           where vote.Motion.Act is null
            group vote by vote.Motion.Key() into votes
            orderby votes.Count() descending
            select new OpenMotion(votes.First().Motion, [.. votes.Select(one => one.Member)], votes.First().Reason),

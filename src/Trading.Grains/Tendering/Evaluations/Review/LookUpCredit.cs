@@ -38,6 +38,11 @@ public sealed record LookUpCredit(LotId Lot, ImmutableArray<CreditAnswer> Answer
             return early;
         }
 
+        if (seat is not null && MemberActs.WasOverturned(act.Lot.Evaluation!, MemberActs.CreditId(seat)))
+        {
+            return EvaluationRefusal.ActOverturned;
+        }
+
         if (seat is null && act.Actor.Role == Role.Expert)
         {
             return TenderRefusal.NotCommitteeMember;

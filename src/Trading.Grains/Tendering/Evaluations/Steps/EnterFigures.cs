@@ -35,6 +35,11 @@ public sealed record EnterFigures(LotId Lot, ImmutableArray<MethodFigure> Figure
             return EvaluationRefusal.FigureNotRequested;
         }
 
+        if (FigureRules.CheckBenchmark(act.Tender, act.Lot, Figures) is { } outside)
+        {
+            return outside;
+        }
+
         if (!Figures.Except(member.Seat.Figures).Any() || member.Seat.MotionVotes >= CommitteeMotion.MaximumVotesPerMember)
         {
             return EvaluationRefusal.MotionVotedAlready;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
+using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -26,6 +27,36 @@ internal static class FigureRules
     public static Refusal? CheckComplete(Tender tender, Lot lot) => StepMethodRules.Current(tender, lot)?.Missing is [var first, ..]
         ? EvaluationRefusal.FigureMissing.With("figure", first.Figure.Name)
         : null;
+
+    /// <summary>Returns the bidders that a figure excludes and that have not been asked for a clarification.</summary>
+    public static ImmutableArray<PartyId> Unasked(Tender tender, Lot lot) =>
+        lot.Evaluation!.Stage is EvaluationStage.Review or EvaluationStage.Summary
+            ? [.. ExcludedByFigure(tender, lot).Where(bidder => !lot.Evaluation.HasHeard(bidder, DateTimeOffset.MaxValue))]
+            : [];
+
+    /// <summary>Refuses to go on until each bidder that a figure excludes has answered or let its time pass.</summary>
+    public static Refusal? CheckHeard(LotCommandContext act) => FindUnheard(act.Tender, act.Lot, act.At) is { } bidder
+        ? EvaluationRefusal.FigureUnheard.With("bidder", bidder) : null;
+
+    public static PartyId? FindUnheard(Tender tender, Lot lot, DateTimeOffset now) => ExcludedByFigure(tender, lot)
+        .Where(bidder => !lot.Evaluation!.HasHeard(bidder, now)).Select(bidder => (PartyId?)bidder).FirstOrDefault();
+
+    /// <summary>Refuses values shared by all bids that would make the benchmark exceed the ceiling, or not positive.</summary>
+    public static Refusal? CheckBenchmark(Tender tender, Lot lot, ImmutableArray<MethodFigure> entered)
+    {
+        var evaluation = lot.Evaluation!;
+        if (!evaluation.Rules.ChecksFigures || entered.All(one => one.Bidder is not null))
+        {
+            return null;
+        }
+
+        var figures = entered.UnionBy(evaluation.Figures, one => (one.Name, one.Bidder));
+        var trial = StepMethodRules.Current(tender, lot with { Evaluation = evaluation with { Figures = [.. figures] } })!;
+        var ceiling = BudgetRules.CeilingOf(tender, lot);
+        var isOutside = trial.Steps.Any(
+            step => step is { Name: "benchmark" or "基准价", Result: { } value } && (value.Sign <= 0 || value > ceiling.InYuan));
+        return isOutside ? EvaluationRefusal.BenchmarkOutsideCeiling.With("ceiling", ceiling) : null;
+    }
 
     /// <summary>Returns the missing values, then the established ones on which no closed stage depends.</summary>
     public static IEnumerable<FigureRequest> Open(Tender tender, Lot lot)
@@ -57,6 +88,24 @@ internal static class FigureRules
                select new OpenFigure(one.Figure, bidder, established.GetValueOrDefault(key), [.. entries[key]]),
         ];
         return open.IsEmpty ? null : open;
+    }
+
+    private static IEnumerable<PartyId> ExcludedByFigure(Tender tender, Lot lot)
+    {
+        if (!lot.Evaluation!.Rules.ChecksFigures || StepMethodRules.Current(tender, lot) is not { } result)
+        {
+            return [];
+        }
+
+        var typed = result.Established.ToLookup(one => one.Bidder, one => one.Figure.Name);
+        var method = (StepMethod)lot.Terms!.Evaluation;
+        var excluded = from bid in result.Bids
+                       where bid is { Standing: BidStanding.Excluded, Exclusion: not null } && typed.Contains(bid.Bidder)
+                       where method.ExcludesBy(bid.Exclusion!, typed[bid.Bidder])
+                       select new PartyId(bid.Bidder);
+
+        // A bid that a closed review excluded was heard then, and can no longer be asked.
+        return excluded.Intersect(EvaluatedBidSelector.BeforeCommittee(tender, lot).Select(bid => bid.Bidder));
     }
 
     public static ILookup<(string Name, string? Bidder), FigureEntry> EntriesOf(Evaluation evaluation) => evaluation.Seats

@@ -55,7 +55,8 @@ internal static class StepMethodRules
 
         var after = AsIfClosed(tender, lot, closed.Rejections);
         var excluded = ExcludedIn(method.Preview(EvaluationResultCalculator.BidsOf(tender, after), []));
-        var scoredLate = method is { ScoresBeforeDetailedReview: true, HasTwoOpenings: false } ? LateRejections.Of(after) : [];
+        var needsScores = LateRejections.KeepsBenchmark(lot) ? method.ScoresBeforeBenchmark : method.ScoresBeforeDetailedReview;
+        var scoredLate = needsScores && !method.HasTwoOpenings ? LateRejections.Of(after) : [];
         var isAnyBidLeft = EvaluatedBidSelector.BeforeCommittee(tender, after).Any(bid => !excluded.Contains(bid.Bidder));
         return closed with
         {
@@ -135,7 +136,8 @@ internal static class StepMethodRules
     {
         var conforming = EvaluatedBidSelector.BeforeReview(tender, lot).ExceptBy(rejections.Select(one => one.Bidder), bid => bid.Bidder);
         var countsDenials = FavoursSmallFirms(lot.Terms!) && lot.Evaluation!.Seats.All(seat => seat.Reviewed is not null);
-        var review = new ReviewClosed(lot.Id, rejections, conforming.Count(), null, PriceCorrectionRules.Confirmed(tender, lot))
+        var corrections = PriceCorrectionRules.Counted(tender, lot, rejections);
+        var review = new ReviewClosed(lot.Id, rejections, conforming.Count(), null, corrections)
         {
             At = lot.Evaluation!.Since,
             By = Actor.Platform,

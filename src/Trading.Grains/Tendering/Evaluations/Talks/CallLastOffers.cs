@@ -20,6 +20,7 @@ public sealed record CallLastOffers(LotId Lot, DateTimeOffset Until) : Committee
     /// </summary>
     internal static bool HaveAllTalked(Tender tender, Lot lot) => lot.Evaluation!.Talks is { Rounds: [.., { Opened: var round }] } talks
         && round.Changes == talks.Changes.Length
+        && talks.Rounds.Length > talks.ReopenedAfter
         && NegotiationRules.Remaining(tender, lot)
             .All(supplier => round.Letters.Any(letter => letter.Bidder == supplier));
 

@@ -91,6 +91,13 @@ public sealed record Talks
     internal IEnumerable<PartyId> AwaitedSuppliers() => Called is null && !AreTooFew && Rounds is [.., var round]
         ? round.Opened.Letters.Select(letter => letter.Bidder).Where(supplier => round.ResponseOf(supplier) is null && Out(supplier) is null) : [];
 
+    /// <summary>The number of rounds after which a majority last reopened the negotiation; 0 if it never did.</summary>
+    internal int ReopenedAfter { get; private init; }
+
+    /// <summary>Returns to the rounds. Sealed offers are void, because the requirements may change again.</summary>
+    internal Talks Reopen() =>
+        this with { Called = null, IsClosed = false, Sealed = [], AreTooFew = false, ReopenedAfter = Rounds.Length };
+
     /// <summary>Whether a supplier still has time to respond.</summary>
     internal bool IsRunning(DateTimeOffset now) => AwaitedSuppliers().Any() && now < Rounds[^1].Opened.Until;
 

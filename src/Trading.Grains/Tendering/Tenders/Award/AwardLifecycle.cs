@@ -21,7 +21,7 @@ public static class AwardLifecycle
 
     private static readonly FrozenDictionary<AwardStep, Transition> _transitions = new Dictionary<AwardStep, Transition>
     {
-        [AwardStep.Publish] = new([Evaluated], NotSuspended(TenderPhase.Award), CheckUpheldChallenges, EarlierLots, DisqualifiedWinner),
+        [AwardStep.Publish] = new([Evaluated], NotSuspended(TenderPhase.Award), CheckUpheldChallenges, EarlierLots, DisqualifiedWinner, HeldResult),
         [AwardStep.Decide] = new([Published], PanelIsDue, NotSuspended(TenderPhase.Award), ObjectionToAward, CheckUpheldChallenges, EarlierLots,
             PausedPublicity),
         [AwardStep.Award] = new(
@@ -29,7 +29,8 @@ public static class AwardLifecycle
             DisqualifiedContender, TooFewQualified, PendingDisqualification, PausedPublicity),
         [AwardStep.Shortlist] = new(
             [NotEvaluated, Evaluated, Published], NotSuspended(TenderPhase.Award), ObjectionToAward,
-            CheckUpheldChallenges, CheckShortlistCandidates),
+            CheckUpheldChallenges, CheckShortlistCandidates,
+            HeldResult),
         [AwardStep.Draft] = new([Awarded, Contracted, .. _contractEndedStates], NotSuspended(TenderPhase.Contract)),
         [AwardStep.Sign] = new(
             [Awarded], If(rules => rules.ObjectionDelaysContract, ObjectionToContract),
@@ -46,7 +47,7 @@ public static class AwardLifecycle
         {
             Formerly = Contracted,
         },
-        [AwardStep.Reevaluate] = new([Evaluated, Published, Awarded, ContractCancelled], IfStrict(RemedyOtherThanReevaluation)),
+        [AwardStep.Reevaluate] = new([Evaluated, Published, Awarded, ContractCancelled], IfStrict(RemedyOtherThanReevaluation), HeldResult),
         [AwardStep.Annul] = new([NotEvaluated, Evaluated, Published, Awarded, .. _contractEndedStates, AwardState.Shortlisted]),
         [AwardStep.Terminate] = new([NotEvaluated, Evaluated, Published]),
         [AwardStep.ExtendValidity] = new([NotEvaluated, Evaluated, Published, Awarded, .. _contractEndedStates], EndsWithoutAward),
@@ -158,6 +159,9 @@ public static class AwardLifecycle
 
     private static Refusal? EndsWithoutAward(Attempt attempt) =>
         ProcurementMethodDefinition.Of(attempt.Tender).Shortlists is null ? null : TenderRefusal.NotOfThisMethod;
+
+    /// <summary>A re-evaluation waits too, because it would erase the act before the supervisor has seen it.</summary>
+    private static Refusal? HeldResult(Attempt attempt) => HoldRules.Check(attempt.Tender, attempt.Lot, attempt.At);
 
     private static Refusal? AnyObjection(Attempt attempt) => EnquiryRules.CheckAllAnswered(attempt.Tender, attempt.Lot.Id);
 

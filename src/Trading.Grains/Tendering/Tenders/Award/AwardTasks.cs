@@ -15,7 +15,7 @@ internal static class AwardTasks
             RemedyTask(tender, lot, actor, now) ?? AwardPanelRules.TaskOf(tender, lot, actor, now), ValidityTask(tender, lot, actor, now),
             WinnerConfirmation.TaskOf(tender, lot, actor, now),
             SignDecisionReport.TaskOf(lot, actor),
-        }.OfType<OpenTask>().Concat(HearingRules.TasksOf(lot, actor, now));
+        }.OfType<OpenTask>().Concat(HearingRules.TasksOf(lot, actor, now)).Concat(HoldRules.TasksOf(tender, lot, actor));
 
     private static OpenTask? RemedyTask(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
     {

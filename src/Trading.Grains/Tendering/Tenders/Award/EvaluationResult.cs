@@ -81,7 +81,7 @@ public sealed record EvaluationResult(
 
     /// <summary>
     /// The corrections made where a price inside a bid differed from the bid's summary (opening list). Each was
-    /// confirmed by the bidder. Null if there are none.
+    /// confirmed by the bidder, unless its bid was rejected and counts only in the benchmark. Null if there are none.
     /// </summary>
     public ImmutableArray<ContradictoryPrice>? Corrections { get; init; }
 

@@ -99,6 +99,9 @@ public sealed record LotBonds(
     /// <summary>Whether bidding can no longer reopen. Until then, nobody may see who has paid a deposit.</summary>
     public bool HasBiddingClosed { get; init; }
 
+    /// <summary>The day to which the status applies; null if a released deposit need not wait for the supervisor.</summary>
+    public DateOnly? Today { get; init; }
+
     /// <summary>Whether the tenderee terminated the lot (终止).</summary>
     public bool IsEnded { get; init; }
 
@@ -132,6 +135,7 @@ public sealed record LotBonds(
             isKnown ? [.. bonds] : null)
         {
             HasBiddingClosed = NoticeRules.HasBiddingClosed(tender, now),
+            Today = tender.Rules.HoldsWaivedDeposits ? BeijingDay.Of(now) : null,
             IsOpened = lot.Openings.Any(),
             IsEnded = lot.Ending?.Cause == FailureCause.Terminated,
             Awaited = [.. BondRefundRules.Due(tender, lot).Select(one => one.To)],

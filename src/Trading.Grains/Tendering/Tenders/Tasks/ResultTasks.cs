@@ -96,6 +96,15 @@ internal static class ResultTasks
     private static DateTimeOffset? AwardNoticeDue(Tender tender, Lot lot) =>
         lot.Award.Published?.Determined is { } day ? TenderTimeLimitCalculator.Due(tender, RuleIds.PublicityStart, BeijingDay.StartOf(day), lot.Id)?.At : null;
 
+    /// <summary>
+    /// Returns the time limit for publishing a result. It starts when the winner is determined, either by the purchaser
+    /// or by the report of an authorised committee.
+    /// </summary>
+    public static LegalTime? PublicationDue(Tender tender, Lot lot) => WinnerConfirmation.DayOf(tender, lot) is { } day
+        ? TenderTimeLimitCalculator.Due(tender, RuleIds.PublicityStart, BeijingDay.StartOf(day), lot.Id)
+        : TenderTimeLimitCalculator.Due(tender, RuleIds.Determination, lot.Award.Completed!.At, lot.Id)
+            ?? TenderTimeLimitCalculator.Due(tender, RuleIds.PublicityStart, lot.Award.Completed!.At, lot.Id);
+
     private static OpenTask PublicationTask(Tender tender, Lot lot)
     {
         if (lot.Stage == LotStage.CandidatesPublished)
@@ -103,21 +112,17 @@ internal static class ResultTasks
             return new(lot.Id, "publish_candidates", null, null, LotLimit.Article);
         }
 
-        // The time limit for publishing the result starts when the winner is determined, either by the purchaser or by
-        // the report of an authorised committee.
-        var due = WinnerConfirmation.DayOf(tender, lot) is { } day
-            ? TenderTimeLimitCalculator.Due(tender, RuleIds.PublicityStart, BeijingDay.StartOf(day), lot.Id)
-            : TenderTimeLimitCalculator.Due(tender, RuleIds.Determination, lot.Award.Completed!.At, lot.Id)
-                ?? TenderTimeLimitCalculator.Due(tender, RuleIds.PublicityStart, lot.Award.Completed!.At, lot.Id);
+        var due = PublicationDue(tender, lot);
         return new(lot.Id, "publish_candidates", null, due?.At, due?.Article);
     }
 
     /// <summary>
     /// Whether the lot gets a task to publish its candidates. If the only obstacle is that an earlier lot must be
-    /// decided first, the task is still listed, marked as waiting.
+    /// decided first or the supervisor must answer, the task is still listed, marked as waiting.
     /// </summary>
     private static bool HasPublicationTask(Tender tender, Lot lot, DateTimeOffset now) =>
-        AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)?.Code is null or nameof(TermsRefusal.EarlierLotFirst);
+        AwardLifecycle.Check(tender, lot, AwardStep.Publish, now)?.Code
+            is null or nameof(TermsRefusal.EarlierLotFirst) or nameof(TenderRefusal.StepAwaitsSupervisor);
 
     /// <summary>
     /// Returns the task to archive a finished lot. A missing contract does not block the task, because the user can

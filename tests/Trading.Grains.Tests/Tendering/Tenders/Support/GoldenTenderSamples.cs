@@ -193,6 +193,13 @@ internal static class GoldenTenderSamples
         new BallotReleased(TestTenderTerms.Lot, _count.Ballots[0], Digest.OfUtf8("salt")) { At = _at, By = _host },
         new VoteTied(TestTenderTerms.Lot, _count) { At = _at, By = _host },
         new AwardDecided(TestTenderTerms.Lot, _bidder, ["测试成员"], [_count], ["一名成员回避"], _at.AddDays(4), IsLate: false) { At = _at, By = _host },
+        new MotionCarried(TestTenderTerms.Lot, new("chair 1", MemberActKind.Chair, 1, null, "组长", "Chair"), "理由") { At = _at, By = _host },
+        new ReportDiscarded(TestTenderTerms.Lot, [2, 3, 4], "理由") { At = _at, By = _host },
+        new StepHeld(TestTenderTerms.Lot, 1, [new(HeldActKind.Deposit, "deposit", _bidder, "保证金", "Deposit") { Without = [] }])
+        {
+            Ranking = [new(1, _bidder, new Money(100))], At = _at, By = _host,
+        },
+        new HoldAnswered(TestTenderTerms.Lot, 1, false, "理由") { At = _at, By = _host },
         new PageCovered(TestTenderTerms.Lot, 1, new CoveredPage(Digest.OfUtf8("technical"), 0, 3), "页眉有单位名称") { At = _at, By = _host },
         new ReevaluationOrdered(TestTenderTerms.Lot, new ReevaluationOrder("marks", "政府采购货物和服务招标投标管理办法 第六十四条", false, "客观分不一致")) { At = _at, By = _host },
         new ResultWithdrawn(TestTenderTerms.Lot, new ReevaluationOrder("conduct", "招标投标法实施条例 第八十二条", true, "评委应当回避", 2, "测试投诉处理决定 1 号")) { At = _at, By = _host },
@@ -338,6 +345,8 @@ internal static class GoldenTenderSamples
         new AddressCommittee(TestTenderTerms.Lot, "请注意时间"),
         new CorrectScore(TestTenderTerms.Lot, Signed("x"), "x", "x"),
         new QuestionReview(TestTenderTerms.Lot, "理由"),
+        new SupportMotion(TestTenderTerms.Lot, "chair 1", "理由"),
+        new AnswerHold(TestTenderTerms.Lot, 1, true, "理由"),
         new CoverPage(TestTenderTerms.Lot, new CoveredPage(default, 0, 1), "理由"),
         new OrderReevaluation(TestTenderTerms.Lot, "marks", "理由"),
         new PublishCandidates(TestTenderTerms.Lot, TestTenderTerms.Beijing(2026, 3, 27, 0, 0)),
