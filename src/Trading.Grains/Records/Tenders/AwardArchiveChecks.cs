@@ -114,7 +114,10 @@ internal static class AwardArchiveChecks
         // whose work the public archive omits.
         var ended = record.Tender.LotsInOrder.Count(lot => lot is { Opening: not null, Award.Published: null }
             and ({ Ending: not null } or { Failed.Article: LotLimit.Article }));
-        ExpectCount(results + rejected + again, typeof(CommitteeFormed), "number of evaluation committees formed");
+
+        // A committee is formed anew if the supervisor did not approve its direct appointment.
+        ExpectCount(
+            results + rejected + again, typeof(CommitteeFormed), "number of evaluation committees formed", Count(record, typeof(StepHeld)));
 
         // A rejection in a reopened review can admit another bid to a shortlist. Members score it on a further sheet.
         var hasShortlist = record.Tender.LotsInOrder.Any(lot => lot.Terms is { OtherMethod: StepMethod } or { Screening: not null });
@@ -129,8 +132,8 @@ internal static class AwardArchiveChecks
         ExpectCount(results + again, typeof(EvaluationCompleted), "number of evaluations completed");
         return string.Create(CultureInfo.InvariantCulture, $"{sheets} score sheets; {detail}");
 
-        void ExpectCount(int least, Type type, string what) =>
-            ArchiveAssert.Same(Math.Clamp(Count(record, type), least, least + ended), Count(record, type), what);
+        void ExpectCount(int least, Type type, string what, int spare = 0) =>
+            ArchiveAssert.Same(Math.Clamp(Count(record, type), least, least + ended + spare), Count(record, type), what);
     }
 
     /// <summary>

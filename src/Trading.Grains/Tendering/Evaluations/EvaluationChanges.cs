@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
+using Trading.Grains.Tenders;
 using Trading.Proofs.Records;
 
 namespace Trading.Grains.Evaluations;
