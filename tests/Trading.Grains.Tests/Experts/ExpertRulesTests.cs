@@ -25,6 +25,10 @@ public sealed class ExpertRulesTests
     }
 
     [Fact]
+    public void An_approval_with_a_missing_number_is_refused() =>
+        Entered.AssertRefused(ByOfficer(Approval with { Numbers = [default] }), ExpertRefusal.ExpertUnknown);
+
+    [Fact]
     public void Expert_counts_per_specialty_are_published_once_a_month()
     {
         var pool = Empty.When(ByReception(new EnterExperts([Expert(1), Expert(2) with { Specialties = [Specialty, "B01"] }])));

@@ -23,7 +23,7 @@ public sealed record ApproveExperts(ImmutableArray<ExpertNumber> Numbers, DateTi
             return ExpertRefusal.TooManyExperts;
         }
 
-        if (Numbers.FirstOrDefault(number => !pool.Members.ContainsKey(number)) is { Value: not null } unknown)
+        if (Numbers.Where(number => !pool.Members.ContainsKey(number)).ToList() is [var unknown, ..])
         {
             return ExpertRefusal.ExpertUnknown.With("expert", unknown);
         }

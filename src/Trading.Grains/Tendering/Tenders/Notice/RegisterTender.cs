@@ -65,7 +65,7 @@ public sealed record RegisterTender(
             return TenderRefusal.AgencyNotToBeEngaged.With("entry", ban.Reference);
         }
 
-        if (Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots)
+        if (Lots.IsDefaultOrEmpty || Lots.Length > RecordLimits.Lots || Lots.Any(plan => plan is null))
         {
             return TenderRefusal.LotsMalformed;
         }

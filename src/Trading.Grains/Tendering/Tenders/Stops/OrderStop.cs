@@ -64,7 +64,11 @@ public sealed record OrderStop(
 
         if (tender.Stops.Length >= SuspensionRules.MaxSuspensions)
         {
-            return TenderRefusal.StopKnown;
+            return TenderRefusal.StopKnown.With("maximum", SuspensionRules.MaxSuspensions) with
+            {
+                English = $"A tender can be suspended at most {SuspensionRules.MaxSuspensions} times.",
+                Chinese = $"一个项目最多暂停 {SuspensionRules.MaxSuspensions} 次。",
+            };
         }
 
         var arePhasesMalformed = Phases is { } phases
