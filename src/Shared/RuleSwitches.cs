@@ -204,6 +204,21 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>An amendment that changes no term keeps the fair competition review.</summary>
     public bool KeepsFairReviewOfSameTerms => revision >= 12;
 
+    /// <summary>A time that one person sets for another leaves fair notice in working hours.</summary>
+    public bool GivesFairTime => revision >= 13;
+
+    /// <summary>At announcement: the holder of a pre-emptive right can always answer the last offer.</summary>
+    public bool HolderAnswersLastOffer => revision >= 13;
+
+    /// <summary>A deposit that is recorded by hand needs a second officer, and only real money pays a price.</summary>
+    public bool ChecksManualDeposits => revision >= 13;
+
+    /// <summary>A transfer counts once in a contract, however its reference is spelt.</summary>
+    public bool CountsTransferOnce => revision >= 13;
+
+    /// <summary>As last recorded: a run of experts who are recorded as not coming is reported.</summary>
+    public bool ReportsRecordedRefusals => revision >= 13;
+
     /// <summary>An answer upholds only objections that it answers, whatever else its list of numbers contains.</summary>
     public bool ChecksEveryUpheldNumber => revision >= 13;
 
@@ -313,6 +328,9 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// member's change does not count when the same committee re-evaluates.
     /// </summary>
     public bool MajoritySettlesScores => edition >= 12;
+
+    /// <summary>A time that the committee sets for a bidder leaves fair notice in working hours.</summary>
+    public bool GivesFairTime => edition >= 13;
 
     /// <summary>Reports and notices print the quoted price beside a corrected one.</summary>
     public bool PrintsQuotedPrices => edition >= 12;

@@ -119,6 +119,9 @@ public sealed record Auction(AuctionId Id)
     /// <summary>The announced end of the pause (恢复时间), or null.</summary>
     public DateTimeOffset? GoesOnAt { get; init; }
 
+    /// <summary>The host's pauses that held up bidders; null if there were none.</summary>
+    public HostPauses? HostPauses { get; init; }
+
     /// <summary>The suspensions ordered by an authority (责令暂停), oldest first.</summary>
     public ImmutableArray<AuctionStop> Stops { get; init; } = [];
 

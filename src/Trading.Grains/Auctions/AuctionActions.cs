@@ -133,6 +133,8 @@ public sealed record AuctionActions(
             return stage switch
             {
                 AuctionStage.Listing => "make_offer",
+                AuctionStage.Bidding when OfferRules.TakesOnlyMatch(auction, now)
+                    && !OfferRules.IsMatch(auction, actor.Party, auction.Top!.Price) => null,
                 AuctionStage.Bidding or AuctionStage.Quantity when isContender => "make_offer",
                 AuctionStage.FinalOffer when isContender && !auction.Sealed.Offers.ContainsKey(bidder.Number) =>
                     "seal_final_offer",

@@ -18,7 +18,10 @@ namespace Trading.Grains.Auctions;
 /// ceiling, starts then.
 /// </param>
 /// <param name="End">The time at which the countdown expires and bidding ends.</param>
-/// <param name="Latest">The latest time to which offers can extend the auction's end; null for no limit.</param>
+/// <param name="Latest">
+/// The latest time to which offers can extend the bidding; null for no limit. Only the holder of a pre-emptive right
+/// can act later, by matching the last offer.
+/// </param>
 public sealed record AuctionMoments(
     DateTimeOffset Listing, DateTimeOffset Quiet, DateTimeOffset Asking, DateTimeOffset Bidding, DateTimeOffset End, DateTimeOffset? Latest)
 {

@@ -1,4 +1,5 @@
 using Trading.Evaluation;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Signatures;
 using Trading.Proofs.Records;
@@ -41,8 +42,13 @@ internal static class OfferRules
             ?? CheckPrice(state, act, offer)
             ?? checkSignature(bidder);
         var price = new Money(offer.PriceFen);
-        return refusal is not null ? refusal
-            : new OfferAccepted(bidder.Number, price, DeadlineAfter(state, now, price), offer.Quantity, statement) { At = now, By = Actor.Withheld };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var until = DeadlineAfter(state, now, price, act.Actor.Party);
+        return new OfferAccepted(bidder.Number, price, until, offer.Quantity, statement) { At = now, By = Actor.Withheld };
     }
 
     /// <summary>
@@ -50,6 +56,12 @@ internal static class OfferRules
     /// </summary>
     public static bool IsMatch(Auction state, PartyId party, Money price) =>
         state.IsTopOpenToPriority && state.Top!.Price == price && state.HasPriority(party);
+
+    /// <summary>
+    /// Whether the auction has reached its maximum length, so that it runs on only for a match of the last offer.
+    /// </summary>
+    public static bool TakesOnlyMatch(Auction state, DateTimeOffset now) =>
+        now >= state.Moments!.Latest && state.StageAt(now) == AuctionStage.Bidding;
 
     private static Refusal? CheckStage(Auction state, DateTimeOffset now) => state.StageAt(now) switch
     {
@@ -100,6 +112,11 @@ internal static class OfferRules
     private static Refusal? CheckPrice(Auction state, CommandEnvelope<AuctionCommand> act, OfferRecord offer)
     {
         var (terms, price) = (state.Terms!, new Money(offer.PriceFen));
+        if (TakesOnlyMatch(state, act.ReceivedAt) && !IsMatch(state, act.Actor.Party, price))
+        {
+            return AuctionRefusal.OffersOver.With("ended", UtcText.Of(state.Moments!.Latest!.Value));
+        }
+
         if (!terms.IsWithinLimit(price) || offer.Quantity > PriceLadder.HighestQuantity)
         {
             return AuctionRefusal.OfferBeyondLimit.With("highest", PriceLadder.Highest);
@@ -135,7 +152,7 @@ internal static class OfferRules
     /// the deadline. The first offer at the ceiling price starts the period in which bidders confirm that they will
     /// continue.
     /// </summary>
-    private static DateTimeOffset? DeadlineAfter(Auction state, DateTimeOffset at, Money price)
+    private static DateTimeOffset? DeadlineAfter(Auction state, DateTimeOffset at, Money price, PartyId party)
     {
         var (moments, times) = (state.Moments!, state.Terms!.Times);
         if (state.StageAt(at) == AuctionStage.Listing)
@@ -156,6 +173,15 @@ internal static class OfferRules
             return moments.End;
         }
 
-        return times.Moved(moments.End, at, moments.Latest);
+        if (state.Terms.Priority.IsEmpty || !state.RulesAtAnnouncement.HolderAnswersLastOffer)
+        {
+            return times.Moved(moments.End, at, moments.Latest);
+        }
+
+        // The maximum length does not cut short the time to answer an offer that a pre-emptive right can match.
+        var end = state.HasPriority(party)
+            ? times.Moved(moments.End, at, moments.Latest)
+            : ServiceOutage.Later(times.Moved(moments.End, at, latest: null), at + FairTime.AtScreen);
+        return ServiceOutage.Later(end, moments.End);
     }
 }

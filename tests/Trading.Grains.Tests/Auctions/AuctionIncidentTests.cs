@@ -23,7 +23,7 @@ public sealed class AuctionIncidentTests
     [Fact]
     public void A_paused_auction_resumes_only_after_advance_notice_and_with_a_full_timer()
     {
-        var (paused, now) = (Timed().When(BySupervisor(new PauseAuction("核查"), PausedAt)), PausedAt.AddHours(2));
+        var (paused, now) = (Timed().When(BySupervisor(new PauseAuction("核查"), PausedAt)), PausedAt.AddMinutes(2));
         paused.AssertRefused(BySupervisor(new ResumeAuction(now + Timer - Tick), now), AuctionRefusal.ResumedTooSoon);
 
         // If the resume command gives no time, the auction resumes as early as allowed. The minimum notice equals the
@@ -39,9 +39,9 @@ public sealed class AuctionIncidentTests
 
         // Postponing the resumption moves the end of the auction by the same amount, so one full timer period still
         // remains.
-        var later = scheduled.When(BySupervisor(new ResumeAuction(now.AddHours(20)), now));
-        Assert.Equal(now.AddHours(20) + Timer, later.State.Moments!.End);
-        Assert.Equal(AuctionStage.Paused, later.State.StageAt(now.AddHours(20) - Tick));
+        var later = scheduled.When(BySupervisor(new ResumeAuction(now.AddMinutes(50)), now));
+        Assert.Equal(now.AddMinutes(50) + Timer, later.State.Moments!.End);
+        Assert.Equal(AuctionStage.Paused, later.State.StageAt(now.AddMinutes(50) - Tick));
 
         // The resumption can be brought forward again, and the resumed auction can be paused a second time.
         var again = later.When(BySupervisor(new ResumeAuction(now + Timer), now));
@@ -53,7 +53,7 @@ public sealed class AuctionIncidentTests
     [Fact]
     public void A_pause_restarts_the_period_for_bidders_to_confirm_that_they_continue()
     {
-        var (listed, now) = (Listed(law: LawInForce.OfRelease), Moments.Bidding.AddHours(1));
+        var (listed, now) = (Listed(law: LawInForce.OfRelease), Moments.Bidding.AddMinutes(9));
         var scheduled = listed.When(BySupervisor(new PauseAuction("核查"), Moments.Bidding - Tick)).When(BySupervisor(new ResumeAuction(now + Timer), now));
         Assert.Equal(now + Timer + Sale.Times.Asking, scheduled.State.Moments!.Bidding);
         Assert.Equal(scheduled.State.Moments.Bidding + Timer, scheduled.State.Moments.End);

@@ -120,6 +120,15 @@ public sealed class ComplaintRulesTests
     }
 
     [Fact]
+    public void The_time_for_a_correction_cannot_run_out_over_a_weekend()
+    {
+        var (friday, saturday) = (TestTenderTerms.Beijing(2026, 4, 17, 22, 0), new DateOnly(2026, 4, 18));
+        var request = new CommandEnvelope<ComplaintCommand>(CommandId.Create("c"), _authority, friday, new AskCorrection("请补正", saturday));
+        var accepted = Assert.IsType<Decision<ComplaintEvent>.Accepted>(ComplaintRules.Decide(Lodged.State, request));
+        Assert.Equal(saturday.AddDays(2), accepted.Events.OfType<CorrectionAsked>().Single().Until);
+    }
+
+    [Fact]
     public void Rejecting_a_complaint_requires_a_statutory_ground()
     {
         Lodged.AssertRefused(ComplaintRefusal.ComplaintGroundUnknown, _authority, new RefuseComplaint("none", "理由"));

@@ -7,7 +7,7 @@ namespace Trading.Grains.Auctions;
 
 /// <summary>
 /// Resumes a paused auction (恢复). If a countdown was running, bidders get at least one countdown period of advance
-/// notice, and the countdown then restarts in full.
+/// notice, and the countdown then restarts in full. After long pauses they get 30 minutes of working time.
 /// </summary>
 /// <param name="From">The resumption time; null for the earliest allowed.</param>
 [Act("恢复竞价", "Resumes the auction under the notice's rules; a timed auction needs advance notice to bidders. Among companies, only the named auctioneer may.")]
@@ -29,6 +29,12 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
         if (MayCatchBiddersAway(auction, act, since, requested))
         {
             return Announce(auction, act, since, requested);
+        }
+
+        if (IsAfterLongPauses(auction, act.ReceivedAt, since, requested))
+        {
+            var start = FairTime.Start(auction.Law.Calendar, act.ReceivedAt, requested ?? act.ReceivedAt);
+            return Announce(auction, act, since, start);
         }
 
         if (!auction.RulesAtAnnouncement.RestartsCountdownAfterPause)
@@ -80,10 +86,24 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
         return !isSameWorkingDay || IsBroughtForwardByHost(auction, act, start);
     }
 
+    /// <summary>The host's pauses add up, so that it cannot wait out a bidder with many short ones.</summary>
+    private static bool IsAfterLongPauses(
+        Auction auction, DateTimeOffset now, DateTimeOffset since, DateTimeOffset? requested)
+    {
+        var hasRule = auction.Rules.GivesFairTime && auction.RulesAtAnnouncement.RestartsCountdownAfterPause;
+        if (auction.Paused is not { Pause: null } paused || !hasRule || requested < now)
+        {
+            return false;
+        }
+
+        var length = now - paused.At + TimeSpan.FromSeconds(auction.HostPauses?.Seconds ?? 0);
+        return length > ProcedurePause.LongestWait && !HasDaysLeft(auction, now, since);
+    }
+
     private static bool IsBroughtForwardByHost(Auction auction, CommandEnvelope<AuctionCommand> act, DateTimeOffset start) =>
         start < auction.GoesOnAt && act.Actor.Role != Role.Supervisor;
 
-    private static bool HasDaysLeft(Auction auction, DateTimeOffset now, DateTimeOffset since) =>
+    internal static bool HasDaysLeft(Auction auction, DateTimeOffset now, DateTimeOffset since) =>
         AuctionRules.Open.Contains(auction.StageBehindPause(now))
         && !AuctionOutageRules.Deadlines(auction).Any(at => at > since && at < since.AddDays(1));
 
@@ -94,7 +114,7 @@ public sealed record ResumeAuction(DateTimeOffset? From = null) : AuctionCommand
         var needsNoNotice = HasDaysLeft(auction, now, since) && (start == now || auction.Paused!.Pause is null);
         if (!needsNoNotice && ProcedurePause.CheckResumption(requested, auction.Law.Calendar, now, out start) is { } refusal)
         {
-            var isTooSoon = start < ProcedurePause.EarliestResumption(auction.Law.Calendar, now);
+            var isTooSoon = start < FairTime.Earliest(auction.Law.Calendar, now);
             return isTooSoon ? refusal with { Code = AuctionRefusal.ResumedTooSoon.Code } : refusal;
         }
 
@@ -124,6 +144,7 @@ public sealed record AuctionResumed(AuctionMoments Moments, DateTimeOffset? From
     {
         Paused = From is null ? null : auction.Paused, GoesOnAt = From, Moments = Moments, VoidProposal = null,
         Lottery = auction.Paused?.Pause is null ? auction.Lottery : auction.Lottery.Resume(From ?? At),
+        HostPauses = HostPauses.After(auction, this),
     };
 
     internal override ResumeAuction ToCommand() => new(From);

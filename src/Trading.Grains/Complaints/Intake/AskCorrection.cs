@@ -1,6 +1,7 @@
 using Trading.Grains.Acts;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
@@ -9,7 +10,7 @@ namespace Trading.Grains.Complaints;
 /// <summary>
 /// Asks the complainant to correct the complaint (要求补正). Only one request is allowed, so it must list all defects.
 /// </summary>
-/// <param name="Until">The correction deadline.</param>
+/// <param name="Until">The last day for the correction. It moves if it leaves under 30 working minutes.</param>
 [Act("要求补正", "Asks the complainant to correct the complaint; allowed once.")]
 [By(Role.Supervisor), At(ComplaintStage.Reviewing)]
 public sealed record AskCorrection(string Text, DateOnly Until) : ComplaintCommand
@@ -31,7 +32,10 @@ public sealed record AskCorrection(string Text, DateOnly Until) : ComplaintComma
             return ComplaintRefusal.CaseDayImpossible;
         }
 
-        return new CorrectionAsked(Text, Until) { At = act.ReceivedAt, By = act.Actor };
+        var law = act.Law ?? LawInForce.OfRelease;
+        var earliest = BeijingDay.Of(FairTime.Earliest(law.Calendar, act.ReceivedAt));
+        var until = law.Switches.GivesFairTime && Until < earliest ? earliest : Until;
+        return new CorrectionAsked(Text, until) { At = act.ReceivedAt, By = act.Actor };
     }
 }
 

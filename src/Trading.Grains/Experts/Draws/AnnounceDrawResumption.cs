@@ -18,7 +18,7 @@ public sealed record AnnounceDrawResumption(DateTimeOffset? From = null) : DrawC
         }
 
         // A draw records no calendar, so a replay can check only the notice.
-        var start = ServiceOutage.Later(act.ReceivedAt + ProcedurePause.Notice, From);
+        var start = ServiceOutage.Later(act.ReceivedAt + FairTime.Notice, From);
         if (act.Law is { } law && paused.CheckResumption(From, law.Calendar, act.ReceivedAt, out start) is { } refusal)
         {
             return refusal;

@@ -25,9 +25,6 @@ public sealed record ProcedurePause(PauseCause Cause, DateTimeOffset Since, Role
     /// <summary>The longest interruption that participants can be expected to wait out at their screens.</summary>
     internal static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
 
-    /// <summary>The least working time between an announcement and the resumption.</summary>
-    internal static readonly TimeSpan Notice = TimeSpan.FromMinutes(30);
-
     /// <summary>The working time that a person has to react to a pause.</summary>
     internal static readonly TimeSpan ResponseTime = TimeSpan.FromHours(4);
 
@@ -51,9 +48,6 @@ public sealed record ProcedurePause(PauseCause Cause, DateTimeOffset Since, Role
     internal static ProcedurePause? AfterSuspension(DateTimeOffset since, DateTimeOffset now, LawInForce law) =>
         After(new(OutageCause.Reported, since, now), now, law) is { } pause ? pause with { Cause = PauseCause.Suspension } : null;
 
-    internal static DateTimeOffset EarliestResumption(WorkingCalendar calendar, DateTimeOffset now) =>
-        WorkingHours.Add(calendar, now, Notice);
-
     /// <summary>Checks the time that somebody announces.</summary>
     /// <param name="requested">Null for the earliest time allowed.</param>
     /// <param name="now">The time from which participants can learn of the announcement.</param>
@@ -61,7 +55,7 @@ public sealed record ProcedurePause(PauseCause Cause, DateTimeOffset Since, Role
     internal static Refusal? CheckResumption(
         DateTimeOffset? requested, WorkingCalendar calendar, DateTimeOffset now, out DateTimeOffset from)
     {
-        var earliest = EarliestResumption(calendar, now);
+        var earliest = FairTime.Earliest(calendar, now);
         from = (requested ?? earliest).ToUniversalTime();
         var isAllowed = from >= earliest && from <= now.AddDays(MaxDelayDays) && WorkingHours.Include(calendar, from);
         return isAllowed ? null : OutageRefusal.ResumptionTimeInvalid.With("earliest", UtcText.Of(earliest));

@@ -126,6 +126,11 @@ public sealed record Tender
     /// </summary>
     internal RuleSwitches RecordedRules => new(NotedLaw?.Rules);
 
+    /// <summary>The calendar that the stream recorded last. Use it for the content of a hidden event.</summary>
+    internal WorkingCalendar RecordedCalendar => NotedLaw?.Calendar is { } version && version != Law.Calendar.Version
+        ? Law.Known(version) ?? Law.Calendar
+        : Law.Calendar;
+
     /// <summary>Whether every lot is awarded, has ended with a shortlist or has failed.</summary>
     internal bool AreLotsFinished => Notice is not null
         && Lots.Values.All(lot => lot.Stage is LotStage.Awarded or LotStage.Shortlisted or LotStage.Failed);

@@ -49,6 +49,9 @@ internal sealed record CommitteeScenario(TenderScenario Play, ImmutableArray<Tes
 
     public CommitteeScenario After(int minutes) => this with { Play = Play.After(TimeSpan.FromMinutes(minutes)) };
 
+    /// <summary>Waits until the time to answer the latest request for clarification has run out.</summary>
+    public CommitteeScenario AfterLastRequest() => this with { Play = Play.At(Evaluation.Clarifications[^1].Asked.Until) };
+
     /// <summary>Runs a step for the given members, or for all if none is given.</summary>
     public CommitteeScenario ForEachMember(Func<CommitteeScenario, int, CommitteeScenario> step, params int[] members) =>
         (members.Length == 0 ? Enumerable.Range(1, People.Length) : members).Aggregate(this, step);

@@ -43,11 +43,25 @@ public sealed class DemonstrationTests
     }
 
     [Fact]
+    public void A_bidder_invited_at_night_may_come_at_once_but_is_not_absent_before_the_morning()
+    {
+        var night = Scoring with { Play = Scoring.Play.At(TestTenderTerms.Beijing(2026, 3, 23, 22, 0)) };
+        var start = night.Play.Now.AddMinutes(15);
+        var invited = night.When(1, Invitation with { Start = start });
+        SimulationArchiveVerifier.Replay(night.Play.State, [invited.Play.Events[^1]]);
+        invited.After(20).When(1, RecordAttendance(C) with { Outcome = new(false, start, "测试人员") });
+
+        var end = invited with { Play = invited.Play.At(TestTenderTerms.Beijing(2026, 3, 24, 10, 10)) };
+        end.After(-1).AssertRefused(EvaluationRefusal.DemonstrationRunning, 1, AbsenceOfA);
+        end.When(1, AbsenceOfA);
+    }
+
+    [Fact]
     public void A_bidder_is_notified_of_its_demonstration_slot_and_can_confirm_it()
     {
         var (state, now, bidder) = (Invited.Play.State, Invited.Play.Now, TenderStageFixture.BidderActor(0));
         var own = DemonstrationRules.For(state, bidder)!.Value.Single().Demonstration;
-        Assert.Equal((A, 2, now.AddMinutes(35)), (own.Bidder, own.Order, own.Start));
+        Assert.Equal((A, 2, now.AddMinutes(50), now.AddMinutes(35)), (own.Bidder, own.Order, own.Start, own.EarlyStart));
         Assert.Contains(
             BidderNotifications.Of(TestTenderTerms.Id, "测试", TenderParticipantStatus.Of(state, 1, [bidder], now), [], now), news => news.Template == MessageTemplates.Demonstration);
 
@@ -60,7 +74,7 @@ public sealed class DemonstrationTests
     [Fact]
     public void A_demonstration_or_absence_cannot_be_recorded_prematurely_or_incompletely()
     {
-        var early = Invited.After(54);
+        var early = Invited.After(69);
 
         early.AssertRefused(EvaluationRefusal.DemonstrationRunning, 1, AbsenceOfA);
         early.AssertRefused(EvaluationRefusal.DemonstrationRecordMalformed, 1, RecordAttendance(B) with { Outcome = new(false, Invitation.Start) });

@@ -9,6 +9,9 @@ namespace Trading.Grains.Evaluations;
 /// <param name="Place">A room, or the details of a video call.</param>
 public sealed record Demonstration(PartyId Bidder, int Order, DateTimeOffset Start, int Minutes, string Place, DateTimeOffset InvitedAt)
 {
+    /// <summary>An earlier time at which the bidder may come if it is ready; null if there is none.</summary>
+    public DateTimeOffset? EarlyStart { get; init; }
+
     /// <summary>When the bidder confirmed that it received the invitation; null if it has not.</summary>
     public DateTimeOffset? ConfirmedAt { get; init; }
 

@@ -7,7 +7,9 @@ namespace Trading.Grains.Evaluations;
 
 /// <summary>Invites valid bidders to demonstrate one after another. Another invitation replaces a bidder's earlier one.</summary>
 /// <param name="Bidders">The invited bidders, in the order in which they present.</param>
-/// <param name="Start">When the first bidder begins.</param>
+/// <param name="Start">
+/// When the first bidder begins. If that leaves under 30 working minutes, bidders may come then but are due later.
+/// </param>
 /// <param name="Minutes">The time for each bidder.</param>
 /// <param name="Place">A room, or the details of a video call.</param>
 [Act("邀请演示", "The chair invites valid bidders to the demonstration that the scoring table requires.")]
@@ -38,7 +40,16 @@ public sealed record InviteDemonstrations(LotId Lot, ImmutableArray<PartyId> Bid
                 ? EvaluationRefusal.DemonstrationNotAwaited : null)
             ?? (Minutes is < 1 or > MaximumMinutes || Start < act.At.AddMinutes(NoticeMinutes) || Start > act.At.AddDays(MaximumDays)
                 ? EvaluationRefusal.DemonstrationTime : null);
-        return refusal is not null ? refusal : new DemonstrationsInvited(act.Id, Bidders, Start, Minutes, Place) { At = act.At, By = act.Actor };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var (start, requested) = BidderDeadlines.Of(act, Start);
+        return new DemonstrationsInvited(act.Id, Bidders, start, Minutes, Place)
+        {
+            At = act.At, By = act.Actor, Requested = requested,
+        };
     }
 }
 
@@ -46,14 +57,21 @@ public sealed record InviteDemonstrations(LotId Lot, ImmutableArray<PartyId> Bid
 [ReplayCheck("closed-sheets")]
 public sealed record DemonstrationsInvited(LotId Lot, ImmutableArray<PartyId> Bidders, DateTimeOffset Start, int Minutes, string Place) : CommitteeEvent(Lot)
 {
+    /// <summary>The time that the chair asked for, if it gave too little notice; otherwise null.</summary>
+    public DateTimeOffset? Requested { get; init; }
+
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation with
     {
         Demonstrations =
         [
             .. evaluation.Demonstrations.ExceptBy(Bidders, one => one.Bidder),
-            .. Bidders.Select((bidder, before) => new Demonstration(bidder, before + 1, Start.AddMinutes(before * Minutes), Minutes, Place, At)),
+            .. Bidders.Select((bidder, before) => new Demonstration(bidder, before + 1, Start.AddMinutes(before * Minutes), Minutes, Place, At)
+            {
+                EarlyStart = Requested?.AddMinutes(before * Minutes),
+            }),
         ],
     };
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new InviteDemonstrations(Lot, Bidders, Start, Minutes, Place);
+    internal override TenderCommand ToCommand(IReplayContext replay) =>
+        new InviteDemonstrations(Lot, Bidders, Requested ?? Start, Minutes, Place);
 }

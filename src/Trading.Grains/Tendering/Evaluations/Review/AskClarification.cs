@@ -7,7 +7,7 @@ using Trading.Grains.Tenders;
 namespace Trading.Grains.Evaluations;
 
 /// <summary>The chair requests clarification (招标投标法 第三十九条).</summary>
-/// <param name="Until">End of the time to answer, exclusive.</param>
+/// <param name="Until">End of the time to answer, exclusive. It is lengthened if it leaves under 30 working minutes.</param>
 /// <param name="AboutPrice">
 /// True if the bidder must explain a low price, with evidence of its costs (财库〔2026〕2号).
 /// </param>
@@ -75,9 +75,10 @@ public sealed record AskClarification(
         }
 
         var number = evaluation.Clarifications.Length + 1;
-        return new ClarificationAsked(act.Id, number, Bidder, Text, Until, AboutPrice, corrected)
+        var (until, requested) = BidderDeadlines.Of(act, Until);
+        return new ClarificationAsked(act.Id, number, Bidder, Text, until, AboutPrice, corrected)
         {
-            At = act.At, By = act.Actor,
+            At = act.At, By = act.Actor, Requested = requested,
         };
     }
 }
@@ -91,9 +92,12 @@ public sealed record ClarificationAsked(
     LotId Lot, int Number, PartyId Bidder, string Text, DateTimeOffset Until, bool? AboutPrice = null, Money? Corrected = null)
     : CommitteeEvent(Lot)
 {
+    /// <summary>The time that the chair asked for, if it gave too little notice; otherwise null.</summary>
+    public DateTimeOffset? Requested { get; init; }
+
     internal override Evaluation Evolve(Evaluation evaluation) =>
         evaluation with { Clarifications = evaluation.Clarifications.Add(new Clarification(this, null)) };
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>
-        new AskClarification(Lot, Bidder, Text, Until, AboutPrice, Corrected is null ? null : true);
+        new AskClarification(Lot, Bidder, Text, Requested ?? Until, AboutPrice, Corrected is null ? null : true);
 }

@@ -9,7 +9,7 @@ namespace Trading.Grains.Evaluations;
 /// Ends the negotiation and requests final offers from suppliers who responded to the current requirements
 /// (政府采购非招标采购方式管理办法 第三十三条).
 /// </summary>
-/// <param name="Until">The deadline for final offers, exclusive.</param>
+/// <param name="Until">The deadline for offers, exclusive. It is lengthened if it leaves under 30 working minutes.</param>
 [Act("要求提交最后报价", "Ends the negotiation and requests a sealed final offer from each remaining supplier.")]
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record CallLastOffers(LotId Lot, DateTimeOffset Until) : CommitteeCommand(Lot)
@@ -33,7 +33,11 @@ public sealed record CallLastOffers(LotId Lot, DateTimeOffset Until) : Committee
         }
 
         ImmutableArray<PartyId> asked = [.. NegotiationRules.Remaining(act.Tender, act.Lot).Where(act.Lot.Evaluation!.Talks!.IsCurrent)];
-        return new LastOffersCalled(act.Id, asked, Until, NegotiationRules.AreTooFew(act, asked)) { At = act.At, By = act.Actor };
+        var (until, requested) = BidderDeadlines.Of(act, Until);
+        return new LastOffersCalled(act.Id, asked, until, NegotiationRules.AreTooFew(act, asked))
+        {
+            At = act.At, By = act.Actor, Requested = requested,
+        };
     }
 }
 
@@ -44,7 +48,10 @@ public sealed record CallLastOffers(LotId Lot, DateTimeOffset Until) : Committee
 [ReplayCheck("talks")]
 public sealed record LastOffersCalled(LotId Lot, ImmutableArray<PartyId> Suppliers, DateTimeOffset Until, bool AreTooFew) : TalkEvent(Lot)
 {
+    /// <summary>The time that the chair asked for, if it gave too little notice; otherwise null.</summary>
+    public DateTimeOffset? Requested { get; init; }
+
     internal override Talks Evolve(Talks talks) => talks with { Called = this, AreTooFew = AreTooFew };
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new CallLastOffers(Lot, Until);
+    internal override TenderCommand ToCommand(IReplayContext replay) => new CallLastOffers(Lot, Requested ?? Until);
 }

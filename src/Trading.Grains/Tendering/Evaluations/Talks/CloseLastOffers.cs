@@ -12,6 +12,12 @@ namespace Trading.Grains.Evaluations;
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record CloseLastOffers(LotId Lot) : CommitteeCommand(Lot)
 {
+    /// <summary>Returns when offers can be closed. A lengthened time holds only while an offer is missing.</summary>
+    internal static DateTimeOffset EarliestTime(Lot lot, LastOffersCalled called) =>
+        called.Suppliers.Any(supplier => SealLastOffer.IsAwaited(lot, supplier))
+            ? called.Until
+            : called.Requested ?? called.Until;
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         if (NegotiationRules.CheckChair(act, null, EvaluationStage.LastOffers) is { } early)
@@ -21,9 +27,9 @@ public sealed record CloseLastOffers(LotId Lot) : CommitteeCommand(Lot)
 
         var talks = act.Lot.Evaluation!.Talks!;
         var offering = NegotiationRules.Remaining(act.Tender, act.Lot).Intersect(talks.Sealed.Select(one => one.Bidder));
-        return act.At < talks.Called!.Until
-            ? NegotiationRules.Cite(
-                act.Tender, EvaluationRefusal.LastOffersRunning.With("until", UtcText.Of(talks.Called.Until)))
+        var earliest = EarliestTime(act.Lot, talks.Called!);
+        return act.At < earliest
+            ? NegotiationRules.Cite(act.Tender, EvaluationRefusal.LastOffersRunning.With("until", UtcText.Of(earliest)))
             : new LastOffersClosed(act.Id, NegotiationRules.AreTooFew(act, offering)) { At = act.At, By = act.Actor };
     }
 }

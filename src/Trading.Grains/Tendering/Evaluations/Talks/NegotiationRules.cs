@@ -35,8 +35,12 @@ internal static class NegotiationRules
     /// </summary>
     public static DateTimeOffset? ReleaseEnds(Tender tender, Lot lot) => lot.Evaluation is { Stage: EvaluationStage.OfferRelease, Talks: { } talks } evaluation
         ? TenderOutages.Extend(
-            lot, evaluation.Since, evaluation.Since.AddMinutes(tender.Notice!.Schedule.ReleaseWindowMinutes) + talks.ReleasePaused)
+            lot, evaluation.Since, ReleaseEndsWithoutPauses(tender, evaluation) + talks.ReleasePaused)
         : null;
+
+    /// <summary>The panel chooses when the window starts, by finishing its scores or closing the offers.</summary>
+    private static DateTimeOffset ReleaseEndsWithoutPauses(Tender tender, Evaluation evaluation) => BidderDeadlines.Of(
+        tender, evaluation, evaluation.Since, evaluation.Since.AddMinutes(tender.Notice!.Schedule.ReleaseWindowMinutes));
 
     /// <summary>Returns the suppliers that have not released their final offers.</summary>
     public static IEnumerable<PartyId> Unreleased(Tender tender, Lot lot) =>

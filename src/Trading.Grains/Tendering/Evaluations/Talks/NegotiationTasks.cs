@@ -42,7 +42,8 @@ internal static class NegotiationTasks
         { Leader: var leader } when leader != seat.Number => [],
         { Stage: EvaluationStage.Talks, Talks: { } talks } when !talks.IsRunning(now) => CallLastOffers.HaveAllTalked(tender, lot)
             ? [Task(tender, lot, "call_last_offers", NegotiationCitations.LastOffers)] : [Task(tender, lot, "open_round", NegotiationCitations.Rounds)],
-        { Stage: EvaluationStage.LastOffers, Talks.Called.Until: var deadline } when now >= deadline =>
+        { Stage: EvaluationStage.LastOffers, Talks.Called: { } called }
+            when now >= CloseLastOffers.EarliestTime(lot, called) =>
             [Task(tender, lot, "close_last_offers", NegotiationCitations.LastOffers)],
         { Stage: EvaluationStage.OfferRelease } when now >= NegotiationRules.ReleaseEnds(tender, lot) || !NegotiationRules.Unreleased(tender, lot).Any() =>
             [Task(tender, lot, "open_last_offers", NegotiationCitations.LastOffers)],
@@ -52,8 +53,8 @@ internal static class NegotiationTasks
     /// <summary>Returns the chair's next task while the time for final offers runs, even if all of them are in.</summary>
     public static IEnumerable<OpenTask> Upcoming(Tender tender, Lot lot, DateTimeOffset now)
     {
-        if (lot is { Stage: LotStage.Evaluating, Evaluation: { Stage: EvaluationStage.LastOffers, Talks.Called.Until: var deadline } }
-            && now < deadline)
+        if (lot is { Stage: LotStage.Evaluating, Evaluation: { Stage: EvaluationStage.LastOffers, Talks.Called: { } called } }
+            && CloseLastOffers.EarliestTime(lot, called) is var deadline && now < deadline)
         {
             yield return Task(tender, lot, "close_last_offers", NegotiationCitations.LastOffers) with
             {

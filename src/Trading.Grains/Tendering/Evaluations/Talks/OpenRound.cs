@@ -13,7 +13,7 @@ public sealed record TalkLetter(PartyId Bidder, string Text);
 /// The chair opens a round, with a separate message to each remaining supplier and one deadline
 /// (政府采购非招标采购方式管理办法 第三十一条).
 /// </summary>
-/// <param name="Until">End of the time to respond, exclusive.</param>
+/// <param name="Until">End of the time to respond, exclusive. It is lengthened if it leaves under 30 working minutes.</param>
 [Act("发起一轮谈判", "Starts a negotiation round with a separate message to each remaining supplier and a common deadline.")]
 [By(Role.Expert, Role.Tenderee), During(LotStage.Evaluating)]
 public sealed record OpenRound(LotId Lot, ImmutableArray<TalkLetter> Letters, DateTimeOffset Until) : CommitteeCommand(Lot)
@@ -35,9 +35,10 @@ public sealed record OpenRound(LotId Lot, ImmutableArray<TalkLetter> Letters, Da
             return NegotiationRules.Cite(act.Tender, refusal);
         }
 
-        return new RoundOpened(act.Id, talks.Rounds.Length + 1, talks.Changes.Length, Letters, Until)
+        var (until, requested) = BidderDeadlines.Of(act, Until);
+        return new RoundOpened(act.Id, talks.Rounds.Length + 1, talks.Changes.Length, Letters, until)
         {
-            At = act.At, By = act.Actor,
+            At = act.At, By = act.Actor, Requested = requested,
         };
 
         Refusal? CheckRound()
@@ -70,7 +71,10 @@ public sealed record OpenRound(LotId Lot, ImmutableArray<TalkLetter> Letters, Da
 [ReplayCheck("talks")]
 public sealed record RoundOpened(LotId Lot, int Number, int Changes, ImmutableArray<TalkLetter> Letters, DateTimeOffset Until) : TalkEvent(Lot)
 {
+    /// <summary>The time that the chair asked for, if it gave too little notice; otherwise null.</summary>
+    public DateTimeOffset? Requested { get; init; }
+
     internal override Talks Evolve(Talks talks) => talks with { Rounds = talks.Rounds.Add(new TalkRound(this, [])) };
 
-    internal override TenderCommand ToCommand(IReplayContext replay) => new OpenRound(Lot, Letters, Until);
+    internal override TenderCommand ToCommand(IReplayContext replay) => new OpenRound(Lot, Letters, Requested ?? Until);
 }

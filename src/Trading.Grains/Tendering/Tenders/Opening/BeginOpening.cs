@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Grains.Acts;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Journal;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
@@ -91,8 +92,7 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
             return TenderRefusal.SessionMalformed.With("field", "blind_keys");
         }
 
-        var decryptionStart = TenderPauses.DecryptionStart(act.Tender, act.Lot, act.At);
-        var began = new OpeningBegan(act.Id, Session!, decryptionStart.AddMinutes(schedule.ReleaseWindowMinutes))
+        var began = new OpeningBegan(act.Id, Session!, WindowEnd(act))
         {
             At = act.At, By = act.Actor, AcceptDamage = AcceptDamage,
         };
@@ -100,6 +100,17 @@ public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys?
             began,
             new BlindKeyCommitted(act.Id, BlindKeys.Commitment) { At = act.At, By = act.Actor },
             new BlindKeyKept(act.Id, last) { At = act.At, By = act.Actor });
+    }
+
+    /// <summary>Bidders must be there at the notice's time. At any other, the host chose when the window runs.</summary>
+    private static DateTimeOffset WindowEnd(LotCommandContext act)
+    {
+        var schedule = act.Notice.Schedule;
+        var end = TenderPauses.DecryptionStart(act.Tender, act.Lot, act.At).AddMinutes(schedule.ReleaseWindowMinutes);
+        var isHostsTime = act.Lot.Called is not null || act.At - schedule.Opening > FairTime.Notice;
+        return isHostsTime && act.Tender.Rules.GivesFairTime
+            ? FairTime.Deadline(act.Tender.Law.Calendar, act.At, end)
+            : end;
     }
 }
 

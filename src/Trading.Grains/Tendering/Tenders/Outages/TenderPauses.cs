@@ -81,7 +81,7 @@ internal static class TenderPauses
         var wasInterrupted = tender.Outages?.Any(one => one.Affects(due) || one.Until > due) == true;
         var isUnexpected = wasInterrupted && available - due > ProcedurePause.LongestWait;
         return isUnexpected && tender.RecordedRules.PausesUntilAnnounced
-            ? ProcedurePause.EarliestResumption(tender.Law.Calendar, available) : available;
+            ? FairTime.Earliest(tender.Law.Calendar, available) : available;
     }
 
     private static ProcedurePause? OfClocks(Tender tender, IEnumerable<Lot> lots) => lots

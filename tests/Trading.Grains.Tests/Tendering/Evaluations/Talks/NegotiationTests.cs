@@ -317,7 +317,7 @@ public sealed class NegotiationTests
             "a round while one runs" => (round, chair, round.Round()),
             "a round before the representative decided" => (start.SubmitProposal(), chair, start.Round()),
             "a round of less than 30 minutes" => (start, chair, start.Round() with { Until = start.Play.Now.AddMinutes(30).AddMilliseconds(-1) }),
-            "the 51st round" => (Enumerable.Range(0, 50).Aggregate(start, (all, _) => all.StartRound().After(30)), chair, start.After(1_500).Round()),
+            "the 51st round" => (Enumerable.Range(0, 50).Aggregate(start, (all, _) => all.RunRound()), chair, start.Round()),
             "a round by a member who does not lead" => (start, start.MemberActor(2), start.Round()),
             "a talk with one who left" => (start.WithdrawSupplier(0), chair, start.Round()),
             "a response of one who left" => (round.WithdrawSupplier(0), own, round.Response(0)),

@@ -78,7 +78,7 @@ public sealed class BidScreeningTests
     }
 
     internal static CommitteeScenario RejectA(CommitteeScenario panel) => panel.ForEachMember((all, n) => all.SubmitReview(n, new ReviewFault(Party('A').Value, "law.qualification", "资质不符")))
-        .When(1, new AskClarification(TestTenderTerms.Lot, Party('A'), "请说明资质", panel.Play.Now.AddMinutes(30))).After(30).EndReview();
+        .When(1, new AskClarification(TestTenderTerms.Lot, Party('A'), "请说明资质", panel.Play.Now.AddMinutes(30))).AfterLastRequest().EndReview();
 
     /// <summary>Returns the one-based positions of the prices that screening admits to evaluation.</summary>
     private static int[] Entrants(ScreeningRule rule, IEnumerable<int> prices, params int[] rejected)
