@@ -151,9 +151,11 @@ public static class ContractRefusal
         "This contract has no outstanding payment with this number.", "没有该未付清的款项。");
 
     public static readonly Refusal PaymentRecordedAlready = Declare.Conflict(
-        "A payment with this amount, date and bank reference is already recorded.",
-        "金额、日期和银行流水号相同的付款已经登记。",
-        advice: Next.AlreadyDone);
+        "A payment with this amount, date and bank reference is already recorded in this contract.",
+        "本合同已经登记了金额、日期和银行流水号相同的付款。",
+        advice: new(
+            "一笔转账支付几期的，分期登记并在流水号后注明期数；买受人请交由出让人登记。",
+            "Record each part of a transfer with its number after the reference. In a sale, the seller does so."));
 
     public static readonly Refusal PaymentClaimUnknown = Declare.NotFound(
         "This reported payment does not exist, or is not waiting for your answer.", "没有等待本方核对的该笔付款。");

@@ -319,7 +319,7 @@ internal sealed class SimulationStepRunner(SimulatedCentre centre, SimulatedBank
         };
 
         bool RequestPayment() => centre.Send(contract.Id, Tenderee, new AskPayment(amount, PaymentGround.Delivery, centre.Today, "货款"));
-        bool Pay(int number) => centre.Send(contract.Id, Tenderee, new NotePayment(number, amount, centre.Today, "流水"));
+        bool Pay(int number) => centre.Send(contract.Id, Tenderee, new NotePayment(number, amount, centre.Today, $"流水 {number}"));
         bool Decide(ContractOutcome outcome) => centre.Send(contract.Id, Supervisor, new DecideContract(outcome, Decision, "经查"));
         bool Sign(TestPerson person, Role role) => centre.Send(contract.Id, person.As(role), new SignPaper(
             1, Signed(person, new ContractPaperRecord(contract.Id.Value, termination.Kind, 1, termination.ToDigest(), TestTenderTerms.Deadline)), person.Pem));

@@ -84,6 +84,37 @@ public sealed class PaymentClaimTests
         Assert.All([another, replayed], one => Assert.Equal(Money.FromYuan(2_000_000), one.State.Payables[0].Paid));
     }
 
+    [Theory]
+    [InlineData("HK20270117")]
+    [InlineData("hk20270117")]
+    [InlineData("ＨＫ 2027-0117")]
+    [InlineData("流水号 HK20270117/2")]
+    [InlineData("20270117")]
+    public void One_transfer_cannot_be_claimed_for_two_instalments_under_any_spelling(string reference)
+    {
+        var claimed = Sold.When(ByWinner(Pay(1) with { Reference = "HK20270117" }));
+        var confirmed = claimed.When(ByTenderee(new AnswerPayment(1, 1, true)));
+        var again = ByWinner(Pay(2) with { Reference = reference });
+        Assert.All([claimed, confirmed], one => one.AssertRefused(again, ContractRefusal.PaymentRecordedAlready));
+        confirmed.When(again with { Law = LawInForce.OfRelease with { Rules = 12 } });
+        confirmed.When(ByWinner(Pay(2) with { Reference = "HK20270118" }));
+    }
+
+    [Fact]
+    public void A_claim_cannot_be_confirmed_once_its_transfer_has_paid_another_instalment()
+    {
+        var paid = Sold.When(ByWinner(Pay(1))).When(ByTenderee(Pay(1) with { Number = 2 }));
+        paid.AssertRefused(ByTenderee(new AnswerPayment(1, 1, true)), ContractRefusal.PaymentRecordedAlready);
+    }
+
+    [Fact]
+    public void The_seller_can_split_a_transfer_by_numbering_its_parts()
+    {
+        var first = Sold.When(ByTenderee(Pay(1) with { Reference = "HK20270117" }));
+        first.AssertRefused(ByTenderee(Pay(2) with { Reference = "hk20270117" }), ContractRefusal.PaymentRecordedAlready);
+        Assert.Equal(Today, first.When(ByTenderee(Pay(2) with { Reference = "HK20270117-2" })).State.PaidOn);
+    }
+
     [Fact]
     public void A_claim_cannot_be_confirmed_beyond_the_open_amount()
     {

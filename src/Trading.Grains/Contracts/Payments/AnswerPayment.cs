@@ -1,5 +1,6 @@
 using Trading.Grains.Acts;
 using Trading.Grains.Journal;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Contracts;
@@ -48,6 +49,13 @@ public sealed record AnswerPayment(int Number, int Claim, bool IsAgreed, string?
         if (wouldOverpay)
         {
             return ContractRefusal.PaymentClaimAbove(payable.Open);
+        }
+
+        var wouldCountTwice = IsAgreed && !claim.IsCounted && contract.Payables.SelectMany(one => one.Payments)
+            .Select(TransferIdentity.Of).Contains(TransferIdentity.Of(claim.Payment));
+        if (wouldCountTwice && (act.Law ?? LawInForce.OfRelease).Switches.CountsTransferOnce)
+        {
+            return ContractRefusal.PaymentRecordedAlready;
         }
 
         return new PaymentAnswered(Number, Claim, IsAgreed, Text) { At = act.ReceivedAt, By = act.Actor };

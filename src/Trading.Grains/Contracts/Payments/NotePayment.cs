@@ -41,10 +41,11 @@ public sealed record NotePayment(int Number, Money Amount, DateOnly Day, string 
             return ContractRefusal.ContractPaymentUnknown;
         }
 
-        // The payee may repeat a pending claim, which confirms it.
-        var isRepeated = payable.Payments.Any(IsSameTransfer)
-            || (isClaim && payable.PendingClaims.Any(claim => IsSameTransfer(claim.Payment)));
-        if (isRepeated && (act.Law ?? LawInForce.OfRelease).Switches.RefusesRepeatedPayments)
+        var rules = (act.Law ?? LawInForce.OfRelease).Switches;
+        var isRepeated = rules.CountsTransferOnce
+            ? IsKnownTransfer(contract, isClaim)
+            : rules.RefusesRepeatedPayments && IsExactRepeat(payable, isClaim);
+        if (isRepeated)
         {
             return ContractRefusal.PaymentRecordedAlready;
         }
@@ -56,6 +57,22 @@ public sealed record NotePayment(int Number, Money Amount, DateOnly Day, string 
 
         return new PaymentClaimed(Number, Amount, Day, Reference) { At = act.ReceivedAt, By = act.Actor };
     }
+
+    /// <summary>
+    /// The payee may repeat a pending claim, which confirms it. Whoever's record needs no confirmation may split a
+    /// transfer between amounts payable, by adding a suffix to its reference.
+    /// </summary>
+    private bool IsKnownTransfer(Contract contract, bool isClaim)
+    {
+        var transfer = TransferIdentity.Of(Amount, Day, Reference);
+        var claims = contract.Payables.Where(_ => isClaim).SelectMany(one => one.PendingClaims);
+        var known = contract.Payables.SelectMany(one => one.Payments).Concat(claims.Select(claim => claim.Payment))
+            .Select(TransferIdentity.Of);
+        return isClaim ? known.Any(transfer.Resembles) : known.Contains(transfer);
+    }
+
+    private bool IsExactRepeat(Payable payable, bool isClaim) => payable.Payments.Any(IsSameTransfer)
+        || (isClaim && payable.PendingClaims.Any(claim => IsSameTransfer(claim.Payment)));
 
     private bool IsSameTransfer(PaymentNoted payment) =>
         (payment.Amount, payment.Day, payment.Reference) == (Amount, Day, Reference);
