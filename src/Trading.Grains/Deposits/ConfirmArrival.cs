@@ -14,7 +14,10 @@ public sealed record ConfirmArrival(PartyId Party, DateTimeOffset ArrivedAt) : D
 {
     internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act) =>
         DepositRules.DecideForDeposit(book, Party, deposit => ArrivedAt > deposit.EnteredAt ? DepositRefusal.ArrivalInFuture
-            : new ArrivalConfirmed(Party, ArrivedAt) { At = act.ReceivedAt, By = act.Actor });
+            : new ArrivalConfirmed(Party, ArrivedAt)
+            {
+                At = act.ReceivedAt, By = act.Actor, IsByHand = DepositRules.IsByHand(act),
+            });
 }
 
 /// <summary>A deposit's time of arrival was confirmed (确认保证金到账时间).</summary>
@@ -23,5 +26,5 @@ public sealed record ConfirmArrival(PartyId Party, DateTimeOffset ArrivedAt) : D
 public sealed record ArrivalConfirmed(PartyId Party, DateTimeOffset ArrivedAt) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book.With(Party, deposit => deposit with { ArrivedAt = ArrivedAt });
+        book.With(Party, deposit => deposit with { ArrivedAt = ArrivedAt, Unconfirmed = Unconfirmed });
 }

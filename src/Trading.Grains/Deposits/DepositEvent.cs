@@ -16,6 +16,15 @@ public abstract record DepositEvent
 
     public required Actor By { get; init; }
 
+    /// <summary>
+    /// True if a finance officer recorded this without a bank line. Null in the events of earlier releases, which did
+    /// not tell the two apart.
+    /// </summary>
+    public bool? IsByHand { get; init; }
+
+    /// <summary>The officer on whose word alone this rests, or null.</summary>
+    private protected Actor? Unconfirmed => IsByHand == true ? By : null;
+
     /// <summary>Applies the event. Accepts any state and never throws.</summary>
     internal abstract DepositRegisterState Evolve(DepositRegisterState book);
 }

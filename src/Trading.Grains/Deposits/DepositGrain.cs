@@ -40,7 +40,7 @@ public sealed class DepositGrain(GrainServices services)
         foreach (var recorded in events)
         {
             var depositEvent = EventCodec<DepositEvent>.Instance.Decode(recorded);
-            if (depositEvent is DepositReturned returned && !await IsFromLedger(recorded, returned.Party, commands))
+            if (depositEvent is DepositReturned returned && !await IsFromLedger(recorded, returned, commands))
             {
                 refunds.Add(new ManualRefund(state.Deposits[returned.Party], returned.At));
             }
@@ -52,12 +52,17 @@ public sealed class DepositGrain(GrainServices services)
     }
 
     /// <summary>
-    /// Whether a refund was recorded by the bank ledger rather than entered manually. Only the command id tells them
-    /// apart: the event and its sender are the same in both cases, including in data from earlier releases.
+    /// Whether a refund was recorded by the bank ledger rather than entered manually. In data from earlier releases
+    /// only the command id tells them apart, because a finance officer sent both.
     /// </summary>
-    private async Task<bool> IsFromLedger(RecordedEvent refund, PartyId party, List<CommandId> commands)
+    private async Task<bool> IsFromLedger(RecordedEvent refund, DepositReturned returned, List<CommandId> commands)
     {
-        var prefix = ManualRefund.LedgerCommandPrefix(typeof(ReturnDeposit), party);
+        if (returned.By.Role == Role.Platform || returned.IsByHand == true)
+        {
+            return returned.IsByHand != true;
+        }
+
+        var prefix = ManualRefund.LedgerCommandPrefix(typeof(ReturnDeposit), returned.Party);
         foreach (var id in commands.Where(id => id.Value.StartsWith(prefix, StringComparison.Ordinal)))
         {
             var stored = await Services.Journal.FindCommand(refund.Stream, id);

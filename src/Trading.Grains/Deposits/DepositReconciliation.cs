@@ -49,6 +49,27 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
         .Select(deposit => new FollowRegister(deposit, ManualRefund.CoveredPaymentIds(refunds.Where(one => one.Deposit.Taken is null), ledger.Payments)))
         .Where(command => !command.Unbooked(ledger.Payments).IsEmpty);
 
+    /// <summary>Returns the ledger's view, with the entries that its bank lines do not show.</summary>
+    public LedgerView View() => Unreconciled().ToImmutableArray() is { IsEmpty: false } entries
+        ? ledger with { Unreconciled = entries }
+        : ledger;
+
+    /// <summary>Whether a deposit of money has no bank line, or too small a one.</summary>
+    public bool LacksBankLine(Deposit deposit) =>
+        deposit is { GuaranteeUntil: null } and ({ Returned: null } or { Taken: not null }) && !IsShownByBank(deposit);
+
+    /// <summary>
+    /// Whether a party's deposit may pay the price. Once there is a statement, only its bank line proves the money.
+    /// Before that a second officer does. An auction without an account has only its register, and alerts instead.
+    /// </summary>
+    public bool CanPay(PartyId party) => deposits.Any(deposit => deposit.Party == party
+        && (ledger.Terms is null ? ledger.Account is null || deposit.Unconfirmed is null : IsShownByBank(deposit)));
+
+    internal ImmutableArray<Deposit> Entries => deposits;
+
+    /// <summary>Returns the entries that the imported statements do not show; none before the first import.</summary>
+    internal IEnumerable<Deposit> Unreconciled() => ledger.Terms is null ? [] : deposits.Where(LacksBankLine);
+
     /// <summary>Returns the time of each refund by hand whose money the ledger still holds.</summary>
     internal IEnumerable<DateTimeOffset> UnprovenRefunds() =>
         from refund in refunds
@@ -66,8 +87,8 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
         new MatchManualPayments(Settled) is var command && command.Matches(ledger).Any() ? command : null;
 
     /// <summary>
-    /// Returns the commands that update the deposit register to match the ledger's bank payments, each with the role
-    /// that must send it.
+    /// Returns the commands that update the deposit register to match the ledger's bank payments. The platform sends
+    /// them all, which tells them apart from an officer's own records.
     /// </summary>
     public IEnumerable<(PartyId Party, Role By, DepositCommand Command)> RegisterCommands(DateTimeOffset now) =>
         ledger.Terms is not { Needed: var needed }
@@ -85,12 +106,26 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
 
     private List<Payment> PaymentsOf(Deposit deposit) => [.. ledger.Payments.Where(deposit.Includes)];
 
+    /// <summary>A line of an unknown payer counts only if no other entry names it too.</summary>
+    private bool IsShownByBank(Deposit deposit)
+    {
+        var shown = Sum(
+            from payment in PaymentsOf(deposit)
+            where payment.IsSpent || (payment.Stage == PaymentStage.Held && !Settled.Contains(payment.Id))
+            where payment.Party is not null || deposits.Count(other => other.Includes(payment)) == 1
+            select payment);
+        return shown > Money.Zero && (shown >= deposit.Amount || shown >= ledger.Terms?.Needed);
+    }
+
     private IEnumerable<(PartyId, Role, DepositCommand)> BuildDepositCommands(Money needed, DateTimeOffset now)
     {
-        foreach (var party in ledger.Standings.Where(one => one.State == DepositState.Valid).Select(one => one.Party))
+        // A late payment is entered with its time, because a pause or an amendment can still move the deadline.
+        foreach (var (party, state, _, _) in ledger.Standings.Where(one =>
+            one.State is DepositState.Valid or DepositState.Undecided or DepositState.Late))
         {
             var held = ledger.Payments.Where(one => one.Party == party && !Settled.Contains(one.Id)
-                && one is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false }).ToList();
+                && one is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false }
+                && (state == DepositState.Valid || one.Payer == PayerStanding.Own)).ToList();
             if (Sum(held) < needed)
             {
                 continue;
@@ -103,14 +138,23 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
             var entry = new EnterDeposit(party, Sum(held), BuildReference(held)) { ArrivedAt = complete < now ? complete : null };
             if (deposits.FirstOrDefault(one => one.Party == party && one.Status != DepositStatus.Refunded) is not { } entered)
             {
-                yield return (party, Role.Finance, entry);
+                yield return (party, Role.Platform, entry);
             }
-            else if (entered.Status == DepositStatus.Held && Understates(entered, entry, needed))
+            else if (entered.Status == DepositStatus.Held && (Understates(entered, entry, needed) || IsBackdated(entered, state)))
             {
                 yield return (party, Role.Platform, entry);
             }
+            else if (entered is { AwaitsConfirmation: true, GuaranteeUntil: null } && state == DepositState.Valid)
+            {
+                yield return (party, Role.Platform, new ConfirmDeposit(party, entered.Amount, entered.Reference, true));
+            }
         }
     }
+
+    /// <summary>Whether one officer's entry is in time, although the bank shows that the money came late.</summary>
+    private bool IsBackdated(Deposit entered, DepositState state) => state == DepositState.Late
+        && entered is { AwaitsConfirmation: true, GuaranteeUntil: null }
+        && (entered.ArrivedAt ?? entered.EnteredAt) < ledger.Terms!.Deadline;
 
     /// <summary>Whether an entry could keep a bidder out although the bank shows its payment.</summary>
     private static bool Understates(Deposit entered, EnterDeposit bank, Money needed) =>
@@ -139,7 +183,7 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
         var isShort = deposit.Taken is null && refunded.Exists(deposit.ReferencesPayment) && Sum(rest) - Sum(refunded) < needed;
         if (deposit.Refundable > Money.Zero && refunded.Count > 0 && (refunded.Count == rest.Count || isShort))
         {
-            yield return (party, Role.Finance, new ReturnDeposit(party, BuildReference(refunded)));
+            yield return (party, Role.Platform, new ReturnDeposit(party, BuildReference(refunded)));
         }
     }
 }

@@ -21,6 +21,11 @@ public static class DepositRefusal
         "This party's deposit has already been recorded.", "该单位的保证金已经登记。", advice: Next.DoneByAnother);
     public static readonly Refusal DepositUnknown = Declare.NotFound(
         "No deposit is recorded for this party.", "没有该单位的保证金登记。", advice: Next.AskFinance, releasedStatus: 409);
+    public static readonly Refusal DepositEntryUnknown = Declare.Conflict(
+        "No entry with this amount and reference awaits confirmation.", "没有这一笔待复核的保证金登记。", advice: Next.DoneByAnother);
+    public static readonly Refusal DepositOfOwn = Declare.Forbidden(
+        "Another finance officer must confirm a deposit that you entered.", "本人登记的保证金，须由另一位财务人员复核。",
+        advice: Next.AskColleague);
     public static readonly Refusal DepositTooSmall = Declare.Conflict(
         "The amount received is less than the required deposit.", "到账金额少于应缴保证金。", advice: Next.ProvideFullDeposit);
     public static readonly Refusal DepositReturnedAlready = Declare.Conflict(
@@ -40,6 +45,10 @@ public static class DepositRefusal
         + "must be signed but not yet fully paid.",
         "合同已签订、价款未付清，且竞得人以现金缴纳保证金的，才能抵作价款。",
         advice: Next.AwaitTask);
+    public static readonly Refusal DepositUnproven = Declare.Conflict(
+        "The bank's statement does not show this deposit, so it cannot be applied to the price.",
+        "银行流水中没有这笔保证金，不能抵作价款。",
+        advice: Next.AskFinance);
     public static readonly Refusal NothingToPayOut = Declare.Conflict(
         "This deposit cannot be paid out. A deposit is paid out only once, after it has been forfeited or "
         + "applied to the price.",

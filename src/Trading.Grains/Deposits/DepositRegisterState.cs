@@ -86,6 +86,21 @@ public sealed record Deposit(PartyId Party, Money Amount, string Reference, Date
     public bool? IsSetOffInLedger { get; init; }
 
     /// <summary>
+    /// The finance officer on whose word alone the entry rests; null once a bank line or a second officer confirms it.
+    /// </summary>
+    public Actor? Unconfirmed { get; init; }
+
+    /// <summary>When the deposit was first frozen or set off although it was unconfirmed; null if it never was.</summary>
+    public DateTimeOffset? UsedUnconfirmedAt { get; init; }
+
+    /// <summary>When one officer last recorded a transfer of this money outside the ledger; null if none did.</summary>
+    public DateTimeOffset? PaidByHandAt { get; init; }
+
+    /// <summary>Whether the entry is unconfirmed and has not been returned.</summary>
+    [JsonIgnore]
+    public bool AwaitsConfirmation => Unconfirmed is not null && Returned is null;
+
+    /// <summary>
     /// The deposit's status. Earlier releases recorded a deposit that was counted towards the price as a refund whose
     /// reference names the contract. Such a refund is therefore reported as <c>SetOff</c>.
     /// </summary>
@@ -145,6 +160,16 @@ public sealed record Deposit(PartyId Party, Money Amount, string Reference, Date
     /// a payment from this party.
     /// </summary>
     public bool IsBookedIn(LedgerView ledger) => ledger.Payments.Any(payment => payment.Party == Party && ReferencesPayment(payment));
+
+    /// <summary>Whether this person, with the current or an earlier key, made the unconfirmed entry.</summary>
+    public bool RestsOn(Actor officer) =>
+        Unconfirmed is { } by && (officer.Is(by.Certificate) || by.Is(officer.Certificate));
+
+    internal Deposit UsedAt(DateTimeOffset at) =>
+        Unconfirmed is null ? this : this with { UsedUnconfirmedAt = UsedUnconfirmedAt ?? at };
+
+    internal Deposit PaidBy(DepositEvent transfer) =>
+        transfer.IsByHand == true && GuaranteeUntil is null ? this with { PaidByHandAt = transfer.At } : this;
 
     /// <summary>
     /// Whether the deposit's reference, a space-separated list of bank serial numbers, includes this payment.

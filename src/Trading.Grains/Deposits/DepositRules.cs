@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Deposits;
@@ -49,6 +50,13 @@ public sealed class DepositRules : IDecider<DepositRegisterState, DepositCommand
 
         return decide(deposit);
     }
+
+    /// <summary>Returns the <see cref="DepositEvent.IsByHand"/> of a command's event.</summary>
+    internal static bool? IsByHand(CommandEnvelope<DepositCommand> act) =>
+        act.Actor.Role == Role.Finance && ChecksManualDeposits(act) ? true : null;
+
+    internal static bool ChecksManualDeposits(CommandEnvelope<DepositCommand> act) =>
+        (act.Law ?? LawInForce.OfRelease).Switches.ChecksManualDeposits;
 
     internal static bool IsReference(string? text) => text is { Length: > 0 and <= ReferenceLimit } && !text.Any(char.IsControl);
 }

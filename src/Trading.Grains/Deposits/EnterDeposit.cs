@@ -7,11 +7,12 @@ using Trading.Grains.Signatures;
 namespace Trading.Grains.Deposits;
 
 /// <summary>
-/// Finance records a received deposit (登记到账), or a guarantee that renews an earlier one. The system replaces an entry
-/// that the bank's statement contradicts, unless it is frozen or settled.
+/// Finance records a received deposit (登记到账), or a guarantee that renews an earlier one. The entry awaits
+/// <see cref="ConfirmDeposit"/>. The system enters what the bank's statement shows, and replaces an entry that the
+/// statement contradicts, unless it is frozen or settled.
 /// </summary>
 /// <param name="Reference">The bank reference: one line of 1 to 100 characters.</param>
-[Act("登记保证金到账", "Enters a deposit that has arrived, or the renewal of a guarantee.")]
+[Act("登记保证金到账", "Enters a deposit or a guarantee's renewal, for a second officer or a bank line to confirm.")]
 [By(Role.Finance, Role.Platform)]
 public sealed record EnterDeposit(PartyId Party, Money Amount, string Reference) : DepositCommand
 {
@@ -44,12 +45,16 @@ public sealed record EnterDeposit(PartyId Party, Money Amount, string Reference)
             return new DepositEntered(Party, Amount, Reference)
             {
                 At = act.ReceivedAt, By = act.Actor, ArrivedAt = ArrivedAt, GuaranteeUntil = GuaranteeUntil,
+                IsByHand = DepositRules.IsByHand(act),
             };
         }
 
         var isRenewal = earlier.Taken is null && GuaranteeUntil > earlier.GuaranteeUntil && Amount >= earlier.Amount;
         return isRenewal
-            ? new GuaranteeRenewed(Party, Amount, Reference, GuaranteeUntil!.Value) { At = act.ReceivedAt, By = act.Actor }
+            ? new GuaranteeRenewed(Party, Amount, Reference, GuaranteeUntil!.Value)
+            {
+                At = act.ReceivedAt, By = act.Actor, IsByHand = DepositRules.IsByHand(act),
+            }
             : DepositRefusal.DepositEnteredAlready;
     }
 }
@@ -74,7 +79,10 @@ public sealed record DepositEntered(PartyId Party, Money Amount, string Referenc
         {
             Deposits = book.Deposits.SetItem(
                 Party,
-                new Deposit(Party, Amount, Reference, At) { ArrivedAt = ArrivedAt, GuaranteeUntil = GuaranteeUntil })
+                new Deposit(Party, Amount, Reference, At)
+                {
+                    ArrivedAt = ArrivedAt, GuaranteeUntil = GuaranteeUntil, Unconfirmed = Unconfirmed,
+                })
         };
 }
 
@@ -85,5 +93,8 @@ public sealed record DepositEntered(PartyId Party, Money Amount, string Referenc
 public sealed record GuaranteeRenewed(PartyId Party, Money Amount, string Reference, DateOnly Until) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book.With(Party, deposit => deposit with { Amount = Amount, Reference = Reference, GuaranteeUntil = Until });
+        book.With(Party, deposit => deposit with
+        {
+            Amount = Amount, Reference = Reference, GuaranteeUntil = Until, Unconfirmed = Unconfirmed,
+        });
 }

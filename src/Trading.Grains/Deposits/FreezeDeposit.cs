@@ -22,5 +22,6 @@ public sealed record FreezeDeposit(PartyId Party, Money Needed) : DepositCommand
 [Visible(Visibility.Restricted)]
 public sealed record DepositWasFrozen(PartyId Party) : DepositEvent
 {
-    internal override DepositRegisterState Evolve(DepositRegisterState book) => book.With(Party, deposit => deposit with { IsFrozen = true });
+    internal override DepositRegisterState Evolve(DepositRegisterState book) =>
+        book.With(Party, deposit => deposit.UsedAt(At) with { IsFrozen = true });
 }

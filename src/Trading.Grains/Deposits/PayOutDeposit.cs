@@ -36,7 +36,10 @@ public sealed record PayOutDeposit(PartyId Party, string Reference) : DepositCom
             return DepositRefusal.PayoutInLedger;
         }
 
-        return new DepositPaidOut(Party, Reference) { At = act.ReceivedAt, By = act.Actor };
+        return new DepositPaidOut(Party, Reference)
+        {
+            At = act.ReceivedAt, By = act.Actor, IsByHand = DepositRules.IsByHand(act),
+        };
     }
 }
 
@@ -46,5 +49,8 @@ public sealed record PayOutDeposit(PartyId Party, string Reference) : DepositCom
 public sealed record DepositPaidOut(PartyId Party, string Reference) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book.With(Party, deposit => deposit with { PaidOut = Reference, IsPaidOutManually = By.Role != Role.Platform });
+        book.With(Party, deposit => deposit.PaidBy(this) with
+        {
+            PaidOut = Reference, IsPaidOutManually = By.Role != Role.Platform,
+        });
 }

@@ -19,12 +19,33 @@ public sealed record SetOffDeposit(PartyId Party) : DepositCommand
     /// </summary>
     public Money? Amount { get; init; }
 
-    internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act) =>
+    /// <summary>True if nothing shows that the money arrived. Set by the server.</summary>
+    public bool? IsUnproven { get; init; }
+
+    internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act)
+    {
         // Check the amount, which comes from the contract, before looking up the deposit, so that the refusal does not
         // reveal who paid a deposit.
-        Amount is not { Fen: > 0 } amount ? DepositRefusal.NothingToSetOff
-        : DepositRules.DecideForDeposit(book, Party, deposit => deposit.Usable < amount ? DepositRefusal.NothingToSetOff
-            : new DepositSetOff(Party, amount) { At = act.ReceivedAt, By = act.Actor });
+        if (Amount is not { Fen: > 0 } amount)
+        {
+            return DepositRefusal.NothingToSetOff;
+        }
+
+        return DepositRules.DecideForDeposit(book, Party, deposit =>
+        {
+            if (deposit.Usable < amount)
+            {
+                return DepositRefusal.NothingToSetOff;
+            }
+
+            if (IsUnproven == true && DepositRules.ChecksManualDeposits(act))
+            {
+                return DepositRefusal.DepositUnproven;
+            }
+
+            return new DepositSetOff(Party, amount) { At = act.ReceivedAt, By = act.Actor };
+        });
+    }
 }
 
 /// <summary>The buyer's auction deposit was set off against the price (竞买保证金抵作价款).</summary>
@@ -33,5 +54,8 @@ public sealed record SetOffDeposit(PartyId Party) : DepositCommand
 public sealed record DepositSetOff(PartyId Party, Money Amount) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book.With(Party, deposit => deposit with { Taken = Amount, IsFrozen = false, IsSetOffInLedger = By.Role == Role.Platform });
+        book.With(Party, deposit => deposit.UsedAt(At) with
+        {
+            Taken = Amount, IsFrozen = false, IsSetOffInLedger = By.Role == Role.Platform,
+        });
 }

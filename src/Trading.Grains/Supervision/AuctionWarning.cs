@@ -23,6 +23,8 @@ public static class AuctionWarnings
             // Measures the minutes by which the current pause exceeds the length of the auction's countdown.
             ["paused_beyond_timer_minutes"] = facts => facts.Room.PausedAt + facts.Room.Terms.Times.Timer is { } begun
                 ? new((facts.Now - begun).Ticks / (decimal)TimeSpan.TicksPerMinute, begun) : null,
+            ["host_pause_minutes"] = facts => facts.Auction is { HostPauses: { } pauses, RecordedRules.GivesFairTime: true }
+                ? new(pauses.Seconds / 60, pauses.At) : null,
             ["pause_overdue_minutes"] = facts => facts.Room.Pause is { Due: var due }
                 ? new((facts.Now - due).Ticks / (decimal)TimeSpan.TicksPerMinute, due) : null,
             ["clock_offset_seconds"] = facts => facts.Clock is { } read
@@ -43,6 +45,12 @@ public static class AuctionWarnings
                 where facts.Room.Terms.Deposit.Fen == 0 || facts.Deposits?.HasPaid(bidder.By.Party, facts.Room.Terms.Deposit) == true
                 select (DateTimeOffset?)facts.Room.Moments.Quiet),
             ["manual_refunds_unproven"] = facts => Count(facts.Deposits?.UnprovenRefunds().Cast<DateTimeOffset?>() ?? []),
+            ["deposits_unconfirmed"] = facts => Count(facts.Entries.Select(one => one.UsedUnconfirmedAt)),
+            ["deposits_paid_by_hand"] = facts => Count(facts.Entries.Select(one => one.PaidByHandAt)),
+            ["deposits_unreconciled"] = facts => Count(
+                from deposit in facts.Deposits?.Unreconciled() ?? []
+                where deposit.Status != DepositStatus.Held && facts.Auction!.RecordedRules.ChecksManualDeposits
+                select (DateTimeOffset?)deposit.EnteredAt),
             ["qualifications_disputed"] = facts => CountHearings(facts, isDefault: false),
             ["defaults_alleged"] = facts => CountHearings(facts, isDefault: true),
             ["bidders_turned_away"] = facts => Count(facts.Bidders.Select(bidder => bidder.TurnedAwayAt)),
@@ -99,6 +107,8 @@ public static class AuctionWarnings
     internal sealed record Facts(AuctionRoom Room, Auction? Auction, ClockOffsetReading? Clock, DateTimeOffset Now)
     {
         public DepositReconciliation? Deposits { get; init; }
+
+        public IEnumerable<Deposit> Entries => Deposits?.Entries ?? [];
 
         public IEnumerable<AuctionBidder> Bidders => Auction?.Bidders.Values ?? [];
     }

@@ -75,6 +75,7 @@ public sealed class DepositRulesTests
             new DepositReturned(Payer, "退 1") { At = Noon, By = by }, new ArrivalConfirmed(Payer, Noon) { At = Noon, By = by },
             new DepositSetOff(Payer, Amount) { At = Noon, By = Actor.Platform }, new DepositPaidOut(Payer, "划 1") { At = Noon, By = by },
             new GuaranteeRenewed(Payer, Amount, "保函 2", new(2026, 4, 30)) { At = Noon, By = by },
+            new DepositConfirmed(Payer) { At = Noon, By = by }, new DepositStruckOut(Payer) { At = Noon, By = by },
         ]);
         GoldenFiles.Check<DepositEvent>("deposits");
         Assert.All(EventCodec<DepositEvent>.Instance.Types, type => Assert.Contains(type, AuditTrailTitles.Types));

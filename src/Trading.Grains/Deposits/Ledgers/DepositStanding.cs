@@ -49,6 +49,9 @@ public sealed record DepositStanding(PartyId Party, DepositState State, Money Pa
     /// (基本账户). This is no fault, so <see cref="State"/> stays <c>Valid</c>.
     /// </summary>
     public bool? IsAccountUnchecked { get; init; }
+
+    /// <summary>True if the deposit is invalid by one officer's entry, which a second has not checked yet.</summary>
+    public bool? IsUnconfirmed { get; init; }
 }
 
 /// <summary>
@@ -72,11 +75,15 @@ public static class DepositValidityRules
     {
         var guarantee = ledger.GuaranteeOf(ledger.MembersWith(party)[0]);
         var money = OfTransfers(ledger, party);
+        var state = CombinedState(money.State, guarantee);
+        var isUnconfirmed = state is not (DepositState.Valid or DepositState.Undecided)
+            && ledger.AdverseEntries.Any(entry => ledger.MembersWith(party).Contains(entry.Party));
         return money with
         {
             Guarantee = ledger.GuaranteeOf(party),
             IsAccountUnchecked = guarantee is { Fault: null } ? null : money.IsAccountUnchecked,
-            State = CombinedState(money.State, guarantee),
+            IsUnconfirmed = isUnconfirmed ? true : null,
+            State = state,
         };
     }
 

@@ -103,6 +103,16 @@ public sealed record Ledger(string Key)
     /// <summary>保函索赔: guarantee claims in number order, from 1.</summary>
     public ImmutableArray<GuaranteeClaim> Claims { get; init; } = [];
 
+    /// <summary>The entries that made a deposit invalid and were not checked, oldest first.</summary>
+    public ImmutableArray<AdverseEntry> AdverseEntries { get; init; } = [];
+
+    /// <summary>The number of such entries so far, including checked ones.</summary>
+    public int AdverseEntryCount { get; init; }
+
+    /// <summary>For each deposit that is still invalid, the latest entry that awaits a second officer.</summary>
+    internal IEnumerable<AdverseEntry> EntriesToCheck => AdverseEntries.GroupBy(one => one.Party)
+        .Where(own => AdverseEntry.IsInvalid(this, own.Key)).Select(own => own.Last());
+
     /// <summary>Refund batches in number order, from 1.</summary>
     public ImmutableArray<RefundBatch> Batches { get; init; } = [];
 
@@ -219,8 +229,7 @@ public sealed record Posting(DateTimeOffset At, BookAccount From, BookAccount To
 
 /// <summary>A lot's deposit requirements.</summary>
 /// <param name="Deadline">
-/// The time before which the deposit must be credited. Null for an auction, where the deposit is instead a condition of
-/// admission.
+/// The time before which the deposit must be credited. Null in the auctions' ledgers of earlier releases.
 /// </param>
 /// <param name="Kind">
 /// The transaction type, which selects the refund rules. Null for an auction, whose deposit register decides on
@@ -230,9 +239,12 @@ public sealed record DepositTerms(DateTimeOffset? Deadline, Money Needed, Transa
 {
     /// <summary>
     /// Returns a refusal if the bid deadline has not passed, because no bank statement lines may be booked before then.
+    /// An auction's lines are booked at any time, because the deposit is a condition of admission.
     /// </summary>
     public Refusal? CheckDeadline(DateTimeOffset now) =>
-        now < Deadline ? LedgerRefusal.BankFileTooEarly.With("deadline", UtcText.Of(Deadline.Value)) : null;
+        Kind is not null && now < Deadline
+            ? LedgerRefusal.BankFileTooEarly.With("deadline", UtcText.Of(Deadline.Value))
+            : null;
 }
 
 /// <summary>Whose bank account a deposit was paid from.</summary>

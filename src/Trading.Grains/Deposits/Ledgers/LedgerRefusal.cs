@@ -111,6 +111,11 @@ public static class LedgerRefusal
         "密钥打不开这份密封流水，或者它没有在这里递交过。");
     public static readonly Refusal PaymentUnknown = Declare.NotFound(
         "This bank transaction was not found in the deposit ledger.", "没有这笔流水。");
+    public static readonly Refusal EntryNotAwaited = Declare.Conflict(
+        "No entry with this number awaits a check.", "没有这一条待复核的登记。", advice: Next.DoneByAnother);
+    public static readonly Refusal EntryOfOwn = Declare.Forbidden(
+        "Another finance officer must confirm an entry that you made.", "本人的登记，须由另一位财务人员复核。",
+        advice: Next.AskColleague);
     public static readonly Refusal PaymentMoved = Declare.Conflict(
         "This payment is no longer available, because it has already been sent for refund, forfeited or used.",
         "该款项已在退款途中、已退还、不予退还，或者已转作履约保证金、抵作价款。",

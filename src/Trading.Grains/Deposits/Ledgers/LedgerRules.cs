@@ -1,4 +1,5 @@
 using Trading.Grains.Acts;
+using Trading.Grains.Law;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Ledgers;
@@ -29,7 +30,11 @@ public sealed class LedgerRules : IDecider<Ledger, LedgerCommand, LedgerEvent>
             return elsewhere;
         }
 
-        return act.Command.Decide(state, act);
+        var decision = act.Command.Decide(state, act);
+        var isChecked = (act.Law ?? LawInForce.OfRelease).Switches.ChecksManualDeposits;
+        return isChecked && decision is Decision<LedgerEvent>.Accepted accepted
+            ? AdverseEntry.Note(state, accepted.Events)
+            : decision;
     }
 
     /// <summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Evaluation;
 using Trading.Evaluation.Statements;
+using Trading.Grains.Deposits;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Ledgers;
@@ -39,6 +40,12 @@ public sealed record LedgerView(
     /// <summary>The tenderee's decisions to forfeit or release deposits.</summary>
     public ImmutableArray<ForfeitureDecision> Decisions { get; init; } = [];
 
+    /// <summary>The entries that made a deposit invalid and await a second officer.</summary>
+    public ImmutableArray<AdverseEntry> EntriesToCheck { get; init; } = [];
+
+    /// <summary>The entries of an auction's deposit register that no bank line shows; null if there are none.</summary>
+    public ImmutableArray<Deposit>? Unreconciled { get; init; }
+
     /// <summary>Returns the bidder whose bid a payment secures: the payer, or the leader of its consortium.</summary>
     public PartyId? BidderOf(Payment payment) =>
         payment.Party is { } party ? Consortia.FirstOrDefault(one => one.Partners.Contains(party))?.Leader ?? party : null;
@@ -53,10 +60,10 @@ public sealed record LedgerView(
         && Terms is { } terms && terms.Needed < held ? terms.Needed : held;
 
     /// <summary>
-    /// Whether the ledger's bank balance equals the last statement's closing balance. Also true if no closing balance
-    /// is known.
+    /// Whether no entry is unreconciled, and the ledger's bank balance equals the last statement's closing balance if
+    /// that is known.
     /// </summary>
-    public bool Agrees => Closing is null || Closing == Bank;
+    public bool Agrees => Unreconciled is null && (Closing is null || Closing == Bank);
 
     public static LedgerView Of(Ledger ledger) => new(
         ledger.Key, ledger.Tender, ledger.Lot, ledger.Auction, ledger.Account, ledger.Terms, -ledger.BalanceOf(BookAccount.Bank), ledger.Closing,
@@ -74,6 +81,7 @@ public sealed record LedgerView(
         IsAccountShared = ledger.Sharing is not null,
         Consortia = ledger.Consortia,
         Decisions = ledger.Decisions,
+        EntriesToCheck = [.. ledger.EntriesToCheck],
     };
 }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Trading.Grains.Auctions;
 using Trading.Grains.Clearings;
 using Trading.Grains.Contracts;
+using Trading.Grains.Deposits;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Findings;
 using Trading.Grains.Law;
@@ -56,8 +57,9 @@ public static class RecordedWarnings
         select Create(one.Rule, one.Level, new(one.Value, one.Since), SubjectOf(contract), $"/contracts/{contract.Id}", detail: null);
 
     /// <summary>Returns an auction's warnings about past acts.</summary>
-    internal static IEnumerable<RecordedWarning> Of(Auction auction, DateTimeOffset now) =>
-        from one in AuctionWarnings.Of(auction, clock: null, now)
+    internal static IEnumerable<RecordedWarning> Of(
+        Auction auction, DateTimeOffset now, DepositReconciliation? deposits = null) =>
+        from one in AuctionWarnings.Of(auction, clock: null, now, deposits)
         where one.Rule.IsRecorded
         select Create(one.Rule, one.Level, new(one.Value, one.Since), (auction.Id.Value, null), $"/auctions/{auction.Id}", detail: null);
 

@@ -63,6 +63,15 @@ public sealed class GuaranteeClaimTests
     }
 
     [Fact]
+    public void A_colleague_can_undo_the_revocation_of_a_guarantee()
+    {
+        var revoked = WithGuarantees.When(By(FirstOfficer, new RevokeGuarantee(A, "出函机构来函", [Evidence])));
+        Assert.True(DepositValidityRules.Of(revoked.State, A).IsUnconfirmed);
+        var undone = revoked.When(By(SecondOfficer, new CheckEntry(1, IsConfirmed: false)));
+        Assert.Equal(WithGuarantees.State.GuaranteeOf(A), undone.State.GuaranteeOf(A));
+    }
+
+    [Fact]
     public void A_revoked_guarantee_neither_counts_as_a_deposit_nor_can_be_claimed()
     {
         var revoke = new RevokeGuarantee(A, "出函机构来函：该保函不是本行开立", [Evidence]);

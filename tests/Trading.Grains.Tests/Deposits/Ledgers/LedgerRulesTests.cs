@@ -324,7 +324,9 @@ public sealed class LedgerRulesTests
         scenario = scenario.When(By(tenderee, new WaiveForfeiture(A, "不可抗力") { Facts = Revoked })).When(By(Actor.Platform, new NoteConsortia([new JointBidder(A, [B])])));
         scenario.AssertBalanced();
         scenario = scenario.When(By(Actor.Platform, new ShareAccount())).When(By(Actor.Platform, new BookLines(scenario.State.Terms!, [Line("11", "2026-11-23", 1)], [])));
-        GoldenFiles.Write("ledger", scenario.Events.Add(new ManualPaymentMatched("-12", ["11"]) { At = Deadline, By = Actor.Platform }));
+        GoldenFiles.Write("ledger", scenario.Events.Add(new ManualPaymentMatched("-12", ["11"]) { At = Deadline, By = Actor.Platform })
+            .Add(new EntryChecked(1, IsConfirmed: true) { At = Deadline, By = SecondOfficer })
+            .Add(new AdverseEntryNoted(new(1, A, FirstOfficer, "来函说明", null, null)) { At = Deadline, By = FirstOfficer }));
         GoldenFiles.Check<LedgerEvent>("ledger");
         Assert.All(EventCodec<LedgerEvent>.Instance.Types, type => Assert.Contains(type, AuditTrailTitles.Types));
         scenario.AssertBalanced();

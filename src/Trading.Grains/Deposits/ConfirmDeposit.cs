@@ -1,0 +1,58 @@
+using Trading.Evaluation;
+using Trading.Grains.Acts;
+using Trading.Grains.Journal;
+using Trading.Grains.Shell;
+
+namespace Trading.Grains.Deposits;
+
+/// <summary>
+/// A second finance officer confirms an entry that no bank line shows (复核保证金登记). Either officer can strike it out
+/// instead, unless it is frozen or settled. The platform confirms an entry once the bank's statement shows it.
+/// </summary>
+/// <param name="Amount">The amount as entered, so that the signature does not cover a later entry.</param>
+/// <param name="Reference">The reference as entered.</param>
+[Act("复核保证金登记", "Confirms or strikes out a deposit that another officer entered by hand.", IsFinal = true)]
+[By(Role.Finance, Role.Platform)]
+public sealed record ConfirmDeposit(PartyId Party, Money Amount, string Reference, bool IsConfirmed) : DepositCommand
+{
+    internal override Decision<DepositEvent> Decide(DepositRegisterState book, CommandEnvelope<DepositCommand> act)
+    {
+        if (book.Deposits.GetValueOrDefault(Party) is not { AwaitsConfirmation: true } deposit
+            || (deposit.Amount, deposit.Reference) != (Amount, Reference))
+        {
+            return DepositRefusal.DepositEntryUnknown;
+        }
+
+        if (!IsConfirmed)
+        {
+            return DepositRules.DecideForDeposit(book, Party, _ => deposit.IsFrozen
+                ? DepositRefusal.DepositIsFrozen
+                : new DepositStruckOut(Party) { At = act.ReceivedAt, By = act.Actor });
+        }
+
+        if (deposit.RestsOn(act.Actor))
+        {
+            return DepositRefusal.DepositOfOwn;
+        }
+
+        return new DepositConfirmed(Party) { At = act.ReceivedAt, By = act.Actor };
+    }
+}
+
+/// <summary>A second officer or a bank line confirmed an entry (复核保证金登记).</summary>
+[Title("复核保证金登记", "Deposit confirmed")]
+[Visible(Visibility.Restricted)]
+public sealed record DepositConfirmed(PartyId Party) : DepositEvent
+{
+    internal override DepositRegisterState Evolve(DepositRegisterState book) =>
+        book.With(Party, deposit => deposit with { Unconfirmed = null });
+}
+
+/// <summary>An unconfirmed entry was struck out (撤销保证金登记).</summary>
+[Title("撤销保证金登记", "Entry of a deposit struck out")]
+[Visible(Visibility.Restricted)]
+public sealed record DepositStruckOut(PartyId Party) : DepositEvent
+{
+    internal override DepositRegisterState Evolve(DepositRegisterState book) =>
+        book with { Deposits = book.Deposits.Remove(Party) };
+}
