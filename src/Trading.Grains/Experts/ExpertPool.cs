@@ -30,6 +30,13 @@ public sealed record ExpertPool(string Region)
     /// </summary>
     public ImmutableArray<PoolShare> Shares { get; init; } = [];
 
+    /// <summary>The recent records that an invited expert will not come, unless they were disputed.</summary>
+    public ImmutableArray<RecordedRefusal> Refusals { get; init; } = [];
+
+    /// <summary>Returns the records that a person can still dispute.</summary>
+    internal IEnumerable<RecordedRefusal> RefusalsOf(PartyId person, DateTimeOffset now) =>
+        Refusals.Where(one => now < one.Until && Members.GetValueOrDefault(one.Number)?.Expert.Party == person);
+
     /// <summary>Replaces all invitations of the given experts.</summary>
     internal ExpertPool Invite(IEnumerable<ExpertNumber> experts, ImmutableArray<ExpertInvitation> invitations, DateTimeOffset? until)
     {

@@ -50,7 +50,14 @@ public sealed class ExpertPoolGrain(GrainServices services)
             ]
             : null);
 
-    public Task<ExpertStandingView?> OwnFor(Actor actor) => Task.FromResult(FindOwnEntry(actor) is { } own ? new ExpertStandingView(State.Region, own) : null);
+    public Task<ExpertStandingView?> OwnFor(Actor actor)
+    {
+        var refusals = State.RefusalsOf(actor.Party, Services.Time.GetUtcNow());
+        return Task.FromResult(FindOwnEntry(actor) is not { } own ? null : new ExpertStandingView(State.Region, own)
+        {
+            Refusals = [.. refusals.Select(one => new OwnRefusal(one.Id, one.Meeting))],
+        });
+    }
 
     public Task<ImmutableArray<PendingExpertAppeal>> AppealsFor(Actor actor) => Task.FromResult<ImmutableArray<PendingExpertAppeal>>(
         actor.Role != Role.Supervisor ? [] :

@@ -101,6 +101,10 @@ public static class ExpertRefusal
         "一次扣 1 至 12 分。",
         ExpertRegulation,
         advice: Next.CorrectEntries, releasedStatus: 409);
+    public static readonly Refusal NothingToDispute = Declare.Conflict(
+        "You have no such record, or it was already disputed, or the meeting was more than seven days ago.",
+        "没有这条应答记录，或者已经提出异议，或者评审已过七日。",
+        advice: new("仍有疑问的，请直接联系监督部门。", "Contact the supervisor directly if you still have doubts."));
     public static readonly Refusal NothingToAppeal = Declare.Include(PoolRefusal.NothingToAppeal);
     public static readonly Refusal DecidedBySame = Declare.Include(PoolRefusal.DecidedBySame);
     public static readonly Refusal TimeMalformed = Declare.Include(PoolRefusal.TimeMalformed);

@@ -235,6 +235,10 @@ public static class MessageTemplates
         "您有一项待办的期限是 {time}（北京时间）：{name}。",
         "You have a task due at {time} (Beijing time): {name}.");
 
+    public static readonly MessageTemplate RefusalRecorded = Is(
+        MessageTopic.Tasks, isUrgent: true, new("请核对：您被记录为不参加评审", "You are recorded as not attending"),
+        "{time}（北京时间）的评审，您被记录为不能参加或者未应答。与事实不符的，请登录提出异议，监督部门会收到。",
+        "You are recorded as declining or not answering the invitation for {time} (Beijing time). If that is wrong, log in and dispute it; the supervisor will be told.");
     public static readonly MessageTemplate Reminder = Is(
         MessageTopic.Tasks, isUrgent: false, new("交易中心提醒：{name}", "Reminder from the centre: {name}"),
         "交易中心就 {name}（{tender}）向贵单位发出一条提醒。请登录查看并答复。",

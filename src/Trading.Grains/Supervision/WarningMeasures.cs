@@ -54,6 +54,9 @@ internal static class WarningMeasures
 {
     private const int MinCalledExperts = 4;
 
+    /// <summary>Fewer refusals in one draw are ordinary.</summary>
+    private const int MinRunOfRefusals = 3;
+
     private static readonly decimal _ticksPerDay = TimeSpan.TicksPerDay;
     private static readonly decimal _ticksPerMinute = TimeSpan.TicksPerMinute;
 
@@ -126,6 +129,8 @@ internal static class WarningMeasures
                     is { Length: > 0 } appointed
                     && facts.Lot.Stage <= LotStage.Evaluated ? new WarningMeasurement(appointed.Length, appointed.Max(room => room.Void!.At)) : null,
             ["expert_absent_percent"] = ExpertsAbsent,
+            ["expert_refusals"] = RunsOfRefusals,
+            ["expert_refusal_disputed"] = facts => facts.Signs.DisputedAt is { } at ? new WarningMeasurement(1, at) : null,
             ["expert_early_looks"] = facts => facts is { Signs: { EarlyLooks: > 0 and var looks, LookedAt: { } at }, Lot.Stage: <= LotStage.Evaluated }
                 ? new WarningMeasurement(looks, at) : null,
             ["expert_tenderee_times"] = ExpertForTenderee,
@@ -300,6 +305,17 @@ internal static class WarningMeasures
         && facts.Draws.Where(room => room is { Pool: not null, Void: null }).Select(room => room.Pool!.Size).DefaultIfEmpty().Max() is > 0 and var pool
         && ExpertDrawFrequencyCheck.IsUnlikely(pool, signs.Committees, signs.Seats, signs.MostForTenderee)
             ? new WarningMeasurement(signs.MostForTenderee, at) : null;
+
+    /// <summary>Counts the draws in which refusals passed at least half of the seats to reserves.</summary>
+    private static WarningMeasurement? RunsOfRefusals(WarningRuleInputs facts)
+    {
+        var draws = facts.Draws
+            .Where(room => room.Calls is { Refused: >= MinRunOfRefusals } calls && 2 * calls.Refused >= room.Terms.Take)
+            .ToList();
+        return draws.Count > 0 && facts.Tender.RecordedRules.ReportsRecordedRefusals
+            ? new WarningMeasurement(draws.Count, draws.Max(room => room.OpenedAt))
+            : null;
+    }
 
     /// <summary>
     /// Measures the percentage of called experts who do not attend, because absences leave the evaluation to reserve

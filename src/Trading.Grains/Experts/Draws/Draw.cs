@@ -199,9 +199,10 @@ public sealed record Draw(DrawId Id)
 
     /// <summary>
     /// The pool positions of the experts who were invited but are no longer to attend, and have not been told so yet.
-    /// Experts who declined are excluded.
+    /// Experts who declined are excluded, and so are those whom another committee expects at that time.
     /// </summary>
     public IEnumerable<int> ToDismiss => Reached.Except(Dismissed).Where(place => Answers.GetValueOrDefault(place)?.Answer is var answer
+        && Answers.GetValueOrDefault(place)?.SitsElsewhere != true
         && answer != SeatAnswer.Declines && (Ended is not null || answer is SeatAnswer.Recused or SeatAnswer.DrawnBefore));
 
     /// <summary>The notified experts who have not replied, with their deadlines.</summary>
@@ -218,6 +219,10 @@ public sealed record Draw(DrawId Id)
         let before = this with { Answers = Answers.Remove(answer.Place) }
         where !Called.Except(before.Called).Any(Reached.Contains)
         select new AwaitedAnswer(answer.Place, answer.At + DrawRules.UndoTime);
+
+    /// <summary>The replies that cost an expert the seat, although only the notifier knows what happened.</summary>
+    internal IEnumerable<SeatAnswered> Refusals =>
+        Answers.Values.Where(one => one.Answer is SeatAnswer.Declines or SeatAnswer.Silent);
 
     /// <summary>The experts who agreed to serve, as indexes into the draw's candidate pool.</summary>
     public IEnumerable<int> Accepted => Called.Where(place => Answers.GetValueOrDefault(place)?.Answer == SeatAnswer.Accepts);

@@ -86,7 +86,11 @@ public sealed record NoteTold(int Place) : DrawCommand;
 /// <summary>应答: records a called expert's reply, or that the deadline passed.</summary>
 /// <param name="Place">The expert's position in the frozen candidate pool.</param>
 /// <param name="Reason">The reason for declining: one line of 1 to 500 characters.</param>
-public sealed record NoteAnswer(int Place, SeatAnswer Answer, string? Reason = null) : DrawCommand;
+public sealed record NoteAnswer(int Place, SeatAnswer Answer, string? Reason = null) : DrawCommand
+{
+    /// <summary>True if another committee expects the expert at the same time. Only the platform can set it.</summary>
+    public bool? SitsElsewhere { get; init; }
+}
 
 /// <summary>
 /// Submits one of the two key shares needed to decrypt the list of drawn experts (启封). The holder obtains its share by

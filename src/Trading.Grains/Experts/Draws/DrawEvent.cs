@@ -110,7 +110,11 @@ public sealed record SeatTold(int Place) : DrawEvent;
 /// </summary>
 [Visible(Visibility.Restricted)]
 [ReplayCheck("calls")]
-public sealed record SeatAnswered(int Place, SeatAnswer Answer, [property: Private] string? Reason) : DrawEvent;
+public sealed record SeatAnswered(int Place, SeatAnswer Answer, [property: Private] string? Reason) : DrawEvent
+{
+    /// <summary>True if another committee expects the expert at the same time. Only the platform can set it.</summary>
+    public bool? SitsElsewhere { get; init; }
+}
 
 /// <summary>The sealed letter (密封函) that lists the drawn experts was encrypted to both key-share holders.</summary>
 [ReplayCheck("letter")]

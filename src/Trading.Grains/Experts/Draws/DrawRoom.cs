@@ -118,7 +118,10 @@ public sealed record DrawRoom(
         {
             Centre = opened.Centre,
             Calls = draw.Contacts is null ? null : new CallCount(
-                draw.Called.Count(), draw.Accepted.Count(), draw.Answers.Values.Count(answer => answer.Answer != SeatAnswer.Accepts)),
+                draw.Called.Count(), draw.Accepted.Count(), draw.Answers.Values.Count(answer => answer.Answer != SeatAnswer.Accepts))
+            {
+                Refused = draw.Refusals.Count(),
+            },
             Missing = draw.Missing,
             MissingParts = draw.Missing == 0 || draw.Terms.Parts is null ? null : [.. draw.MissingParts],
             Sheets = draw.Sheet?.Number ?? 0,
@@ -142,7 +145,11 @@ public sealed record AppointmentView(string Case, string Article, string Reason,
 
 /// <summary>Progress in notifying the drawn experts (通知进度), as counts.</summary>
 /// <param name="Called">The number of experts called so far, including reserves.</param>
-public sealed record CallCount(int Called, int Accepted, int Absent);
+public sealed record CallCount(int Called, int Accepted, int Absent)
+{
+    /// <summary>The number of absent experts who were recorded as declining or as not answering.</summary>
+    public int Refused { get; init; }
+}
 
 /// <summary>The counts and Merkle roots of a draw's frozen candidate pool and of the excluded experts.</summary>
 /// <param name="Unknown">

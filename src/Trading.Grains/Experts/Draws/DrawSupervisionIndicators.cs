@@ -22,6 +22,9 @@ public sealed record DrawSupervisionIndicators(
     /// <summary>The endpoint name under which the access log records requests for drawn names.</summary>
     public const string EndpointName = "drawn_names";
 
+    /// <summary>When an expert disputed that they had declined or not answered; null if none did.</summary>
+    public DateTimeOffset? DisputedAt { get; init; }
+
     /// <summary>The value for a lot without statistics.</summary>
     public static readonly DrawSupervisionIndicators None = new(0, null, 0, null);
 }

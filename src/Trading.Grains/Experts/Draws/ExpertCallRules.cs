@@ -52,7 +52,10 @@ internal static class ExpertCallRules
             return DrawRefusal.DrawReasonNeeded;
         }
 
-        return new SeatAnswered(c.Place, c.Answer, c.Reason) { At = act.ReceivedAt, By = act.Actor };
+        return new SeatAnswered(c.Place, c.Answer, c.Reason)
+        {
+            At = act.ReceivedAt, By = act.Actor, SitsElsewhere = isSystem ? c.SitsElsewhere : null,
+        };
     }
 
     /// <summary>

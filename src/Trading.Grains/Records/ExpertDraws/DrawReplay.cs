@@ -66,7 +66,10 @@ internal sealed class DrawReplay(ExpertDrawArchive record)
         ExpertCheckedIn e => new CheckIn(e.Place, e.Kind),
         ContactsSealed e => new SealContacts(e.Envelope ?? ""),
         SeatTold e => new NoteTold(e.Place),
-        SeatAnswered e => new NoteAnswer(e.Place, e.Answer, e.Answer == SeatAnswer.Declines ? e.Reason ?? "withheld" : null),
+        SeatAnswered e => new NoteAnswer(e.Place, e.Answer, e.Answer == SeatAnswer.Declines ? e.Reason ?? "withheld" : null)
+        {
+            SitsElsewhere = e.SitsElsewhere,
+        },
         SheetPrinted => new PrintSheet(),
         ReprintAsked e => new PrintSheet(e.Reason),
         AppointmentAsked e => new AskAppointment(e.Case, e.Reason),

@@ -118,6 +118,8 @@ public sealed class DrawEventTests
         yield return new ExpertRemoved(Expert(1).Number, "测试") { At = Noon, By = by };
         yield return new ExpertDisqualified(1, Expert(1).Number, Expert(1).Name, "测试", "测试设计院") { At = Noon, By = by };
         yield return new UnitTold(1, "测试设计院", new(2026, 3, 23)) { At = Noon, By = by };
+        yield return new RefusalNoted(Experts.RecordedRefusalTests.Recorded) { At = Noon, By = Actor.Platform };
+        yield return new RefusalDisputed(Experts.RecordedRefusalTests.Recorded) { At = Noon, By = Actor.Platform };
         yield return new MeetingNoted(Expert(1).Number, new HeldMeeting(Conditions.Tender, Conditions.Lot, TestParticipants.TendereeCode, Meeting))
         {
             At = Noon, By = Actor.Platform,

@@ -86,7 +86,7 @@ public sealed class DrawRulesTests
         // An expert who accepted turns out to work for a bidder.
         draw = draw.When(BySystem(new NoteAnswer(order[1], SeatAnswer.Recused)));
         Assert.Equal((order[4], order[3]), (Assert.Single(draw.State.Waiting), Assert.Single(draw.State.Accepted)));
-        Assert.Equal(new CallCount(5, 1, 3), DrawRoom.Of(draw.State)!.Calls);
+        Assert.Equal(new CallCount(5, 1, 3) { Refused = 2 }, DrawRoom.Of(draw.State)!.Calls);
     }
 
     [Fact]
