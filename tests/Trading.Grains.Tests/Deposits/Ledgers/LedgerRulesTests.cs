@@ -325,6 +325,7 @@ public sealed class LedgerRulesTests
         scenario.AssertBalanced();
         scenario = scenario.When(By(Actor.Platform, new ShareAccount())).When(By(Actor.Platform, new BookLines(scenario.State.Terms!, [Line("11", "2026-11-23", 1)], [])));
         GoldenFiles.Write("ledger", scenario.Events.Add(new ManualPaymentMatched("-12", ["11"]) { At = Deadline, By = Actor.Platform })
+            .Add(new WaiverAnswered(A, true, "理由属实") { At = Deadline, By = Actor.Platform })
             .Add(new EntryChecked(1, IsConfirmed: true) { At = Deadline, By = SecondOfficer })
             .Add(new AdverseEntryNoted(new(1, A, FirstOfficer, "来函说明", null, null)) { At = Deadline, By = FirstOfficer }));
         GoldenFiles.Check<LedgerEvent>("ledger");
