@@ -222,6 +222,9 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>An answer upholds only objections that it answers, whatever else its list of numbers contains.</summary>
     public bool ChecksEveryUpheldNumber => revision >= 13;
 
+    /// <summary>At registration: the tender document says that a bidder's answer does not move the benchmark.</summary>
+    public bool StatesKeptBenchmark => revision >= 13;
+
     /// <summary>A forfeitable deposit that the tenderee releases waits for the supervisor's answer.</summary>
     public bool HoldsWaivedDeposits => revision >= 13;
 

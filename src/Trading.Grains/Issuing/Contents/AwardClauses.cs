@@ -60,7 +60,7 @@ internal static class AwardClauses
         lot.Method is { IsUnpriced: true } or { HasTalks: true } || lot.Terms.Pricing is not null
         || lot.Terms.Evaluation is { Mismatch: Mismatch.Reject } or { Corrections.IsEmpty: true } ? null
         : lot.Term($"报价前后不一致的，依次修正：{string.Join('；', lot.Terms.Evaluation.Corrections.Select(Describe))}。"
-            + StepMethodContent.UseOfCorrection(lot.Terms));
+            + StepMethodContent.UseOfCorrection(lot.Terms) + StepMethodContent.KeptBenchmark(lot));
 
     public static string? Declarations(TenderContentContext lot) => BidderDeclaredValues.DeclarationsOf(lot.Terms.Evaluation)
         .Select(name => name == BidderDeclaredValues.Domestic ? "本国产品的扣除比例" : "企业规模的扣除比例").ToArray() is not [_, ..] rates ? null

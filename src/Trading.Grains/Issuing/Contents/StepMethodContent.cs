@@ -20,6 +20,11 @@ internal static class StepMethodContent
         ? "经投标人确认的修正价用于核对限价和签订合同。评标办法各步中的“投标报价”是开标时的报价，“修正后报价”才是修正价。"
         : "经投标人确认的修正价用于评审和签订合同。";
 
+    /// <summary>States that a bidder's answer leaves the benchmark alone; empty if it does not, or in an earlier tender.</summary>
+    public static string KeptBenchmark(TenderContentContext lot) =>
+        lot.Tender.RulesAtRegistration.StatesKeptBenchmark && LateRejections.HasFixedBenchmark(lot.Terms.Evaluation)
+            ? "仅因不确认修正或者低于成本被否决的投标，仍参加基准价的计算。" : "";
+
     public static string GroundsIntroduction(LotTerms terms) => terms.OtherMethod is StepMethod { LateGrounds: not null }
         ? "有下列情形之一的投标予以否决。只有“详细评审”所列情形的，仍算通过初步评审。"
         : "有下列情形之一的投标，不通过初步评审。";

@@ -49,8 +49,11 @@ internal static class LateRejections
     /// Whether a bidder's answer leaves the benchmark unchanged. The lowest valid price of government procurement is
     /// not such a benchmark, because the law defines it.
     /// </summary>
-    public static bool KeepsBenchmark(Lot lot) => EvaluationResultCalculator.RulesOf(lot).KeepsBenchmark
-        && lot.Terms!.Evaluation is { AnswersMoveBenchmark: false } and (StepMethod or { Benchmark: not null });
+    public static bool KeepsBenchmark(Lot lot) =>
+        EvaluationResultCalculator.RulesOf(lot).KeepsBenchmark && HasFixedBenchmark(lot.Terms!.Evaluation);
+
+    public static bool HasFixedBenchmark(EvaluationMethod method) =>
+        method is { AnswersMoveBenchmark: false } and (StepMethod or { Benchmark: not null });
 
     /// <summary>Returns the bidders that left a fixed benchmark over a price correction, which a bidder can bring about.</summary>
     public static IEnumerable<PartyId> EarlyByCorrection(Lot lot)
