@@ -33,6 +33,20 @@ public sealed class StepMethodTests
         Assert.Equal(order, Order(Method($"stage review|{steps}|rank quoted up").Rank(Bids(bids), [])));
 
     [Theory]
+    [InlineData("0", false)]
+    [InlineData("1", true)]
+    [InlineData("200", true)]
+    [InlineData("201", false)]
+    public void A_figure_must_lie_within_its_declared_limits(string value, bool isAllowed)
+    {
+        var method = Method("figure c within 1 200|stage review|rank c up");
+
+        var figure = method.Rank(Bids("800 900"), []).Missing[0].Figure;
+
+        Assert.Equal(isAllowed, figure.Allows(int.Parse(value, CultureInfo.InvariantCulture)));
+    }
+
+    [Theory]
     [InlineData("rank(quoted; 900)", "2")]
     [InlineData("rank(quoted; 700)", "4")]
     [InlineData("sum(highest(gaps(quoted); 2))", "250")]

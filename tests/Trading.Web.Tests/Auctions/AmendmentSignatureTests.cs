@@ -33,4 +33,19 @@ public sealed class AmendmentSignatureTests
             return WebUtility.HtmlDecode(await seller.Http.GetStringAsync(path));
         }
     }
+
+    [Fact]
+    public async Task The_client_signs_a_pending_proposal_instead_of_the_old_terms()
+    {
+        await using var host = await CentreHost.StartNew();
+        var scenario = new AuctionApiScenario(host);
+        await scenario.Announce(bidders: 1);
+        await scenario.Admit();
+        var start = Money.FromYuan(5_000_000);
+        await scenario.Organiser.Client.Execute(AuctionApiScenario.Id, new AmendAuction("更正", new(Start: start)));
+
+        await scenario.Seller.Client.SignTerms(AuctionApiScenario.Id);
+
+        Assert.Equal(start, (await scenario.Seller.Client.Auction(AuctionApiScenario.Id)).Terms.Start);
+    }
 }

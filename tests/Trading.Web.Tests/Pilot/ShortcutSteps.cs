@@ -3,6 +3,7 @@ using Trading.Demo;
 using Trading.Grains.Experts;
 using Trading.Grains.Parties;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
 using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
@@ -62,7 +63,7 @@ internal static class ShortcutSteps
     public static Task SkipDraw(this PilotCentreFixture pilot) =>
         pilot.BeginDay(1, 27, pilot.Organiser, pilot.Supervisor, pilot.Agency, pilot.Attestor, pilot.Reception);
 
-    /// <summary>Registers five experts through the API. The organiser appoints them directly.</summary>
+    /// <summary>Registers five experts through the API. The organiser appoints them, and the supervisor agrees.</summary>
     /// <param name="defersHandOver">Whether the organiser declines to sign the handover with the committee.</param>
     public static async Task<CentreClient[]> AppointCommittee(
         this PilotCentreFixture pilot, bool defersHandOver = false)
@@ -86,10 +87,13 @@ internal static class ShortcutSteps
             await organiser.Click($"{Form} [data-form-entry]:has-text('{expert.Name}') legend input");
         }
 
-        await organiser.Fill(($"{Form} [data-name=appointed]", "技术复杂，直接确定。"));
+        await organiser.Fill(
+            ($"{Form} [data-name=ground]", "complex"), ($"{Form} [data-name=appointed]", "技术复杂，直接确定。"));
         await (defersHandOver ? organiser.Click("[data-name=defers_hand_over]") : Task.CompletedTask);
         await organiser.Send(defersHandOver ? "form_committee" : "hand_over", $"{Form} [data-do]");
         await Task.WhenAll(organiser.Leave(), pilot.Reception.Leave());
+        using var supervisor = await LogIn(pilot.Host, pilot.Supervisor, Role.Supervisor);
+        await supervisor.Execute(TenderId.Create(pilot.Tender), new AnswerHold(Lot, 1, IsApproved: true, "同意直接确定"));
         return [.. members];
     }
 
@@ -122,18 +126,18 @@ internal static class ShortcutSteps
         var entry = new Expert(
             number, expert.Party, expert.Identity.Certificate.Id, "测试在库专家", null, [PilotCentreFixture.Specialty],
             "测试高级工程师", "000-00000099", ends, ends);
-        using var reception = await LogIn(pilot.Reception, Role.Reception);
-        using var attestor = await LogIn(pilot.Attestor, Role.Attestation);
+        using var reception = await LogIn(host, pilot.Reception, Role.Reception);
+        using var attestor = await LogIn(host, pilot.Attestor, Role.Attestation);
         await reception.Execute("main", new EnterExperts([entry]));
         await attestor.Execute("main", new ApproveExperts([number], host.Clock.GetUtcNow().AddYears(1)));
+    }
 
-        async Task<CentreClient> LogIn(PilotParticipant officer, Role role)
-        {
-            var user = UserOf(host, officer.Credentials, officer.Credentials.Code!);
-            user.Client.Role = role;
-            await user.Client.Login(user.Identity);
-            return user.Client;
-        }
+    private static async Task<CentreClient> LogIn(CentreHost host, PilotParticipant officer, Role role)
+    {
+        var user = UserOf(host, officer.Credentials, officer.Credentials.Code!);
+        user.Client.Role = role;
+        await user.Client.Login(user.Identity);
+        return user.Client;
     }
 
     private static PartyContact ContactOf(Credentials person) => new($"{person.Name}联系人", "000-00000009");

@@ -81,6 +81,17 @@ public sealed class MemberPresenceTests
     }
 
     [Fact]
+    public void A_barred_member_reads_neither_the_report_nor_the_scores()
+    {
+        var signing = Note(Scoring.After(30).ScoreAll().SubmitReport(), Seating.NotCheckedIn);
+        (bool, bool) Reads(int member) => (
+            ReportView.Of(signing.Play.State, Lot, signing.MemberActor(member)) is not null,
+            EvaluationViews.SeesSheets(signing.Play.State, signing.Lot, signing.MemberActor(member)));
+
+        Assert.Equal(((true, true), (false, false)), (Reads(1), Reads(2)));
+    }
+
+    [Fact]
     public void An_exception_ends_with_its_day_or_its_cause()
     {
         var excused = Note(Scoring, Seating.NotCheckedIn).When(Supervisor, Excuse);

@@ -1,4 +1,5 @@
 using Trading.Grains.Evaluations;
+using Trading.Grains.Law;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;
@@ -47,6 +48,23 @@ public sealed class OverturnedActTests
 
         Assert.Equal(EvaluationStage.Review, carried.Stage);
         Assert.Contains(carried.RoomOf(2).Bids, bid => bid.Bidder == Party('A'));
+    }
+
+    [Fact]
+    public void A_majority_strikes_out_the_chairs_false_credit_entry_and_another_member_checks_again()
+    {
+        var (begun, at) = (Begin(Lowest), TestTenderTerms.Beijing(2027, 1, 4, 9, 0));
+        var ban = new CreditEntry(CreditEntryKind.Collusion, "测试行政处罚决定书 1 号", new(2026, 3, 10), new(2027, 3, 10));
+        LookUpCredit Check(params CreditEntry[] ofA) => new(
+            begun.Lot.Id,
+            [.. "ABC".Select(one => new CreditAnswer(Party(one), at, null, Digest.OfUtf8($"{one}"), one == 'A' ? [.. ofA] : []))]);
+        var barred = (begun with { Play = begun.Play.At(at) }).When(1, Check(ban)).SubmitReview();
+        barred.AssertRefused(EvaluationRefusal.CreditNotApplied, 1, new CloseReview(begun.Lot.Id, null));
+
+        var struck = barred.Outvote(barred.MotionOn(MemberActKind.Credit));
+
+        Assert.Contains("look_up_credit", struck.Commands(2));
+        Assert.Equal("ABC", struck.When(2, Check()).SubmitReview().EndReview().CompleteReport().Order());
     }
 
     [Fact]

@@ -96,7 +96,8 @@ public sealed class CallAccessTests
     {
         var host = scenario.Host;
         var reserve = await host.NewParty("测试专家九", "P00000000000000009", PartyKind.Expert, Role.Expert);
-        foreach (var outsider in new[] { reserve, bidder, scenario.Organiser, scenario.Officer })
+        var bureau = await host.NewParty("测试交通局", CentreHost.Code(77), PartyKind.Supervisor, Role.Supervisor);
+        foreach (var outsider in new[] { reserve, bidder, scenario.Organiser, scenario.Officer, bureau })
         {
             using var line = await Connect(host, outsider);
             Assert.NotNull(await Join(line));

@@ -202,10 +202,13 @@ public sealed class ActionFormBrowserTests
         await form.Locator("[data-do]").ClickAsync();
         await chair.Confirm();
         await form.GetByText("专家不是本标段抽中并参加的人").WaitForAsync();
+        await form.Locator("[data-name=ground]").SelectOptionAsync("complex");
         await form.Locator("[data-name=appointed]").FillAsync("技术特别复杂，测试");
         await chair.SaveScreenshot("name-committee");
         await chair.DoubleClick(form.Locator("[data-do]"));
         await chair.Finish(form);
+        await scenario.Supervisor.Client.Execute(
+            TenderApiScenario.Id, new AnswerHold(TenderApiScenario.Lot, 1, IsApproved: true, "同意直接确定"));
         return committee;
     }
 

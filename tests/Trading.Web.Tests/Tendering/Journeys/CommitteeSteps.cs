@@ -92,11 +92,30 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
             return option;
         });
         await page.SelectOptionAsync("#replace_member-person", (await successor.GetAttributeAsync("value"))!);
+        await page.SelectOptionAsync("#replace_member-ground", "complex");
         await host.ChooseKeyFiles(UserBrowser.KeysOf(scenario.Organiser));
         await host.SaveScreenshot("room-replace");
         await SubmitForm(host, "replace_member");
         committee[1] = spare;
         Assert.Empty(host.Errors);
+        await ApproveAppointment();
+    }
+
+    /// <summary>The supervisor approves the successor, who was not drawn.</summary>
+    private async Task ApproveAppointment()
+    {
+        var keys = UserBrowser.KeysOf(scenario.Supervisor);
+        var supervisor = await UserBrowser.Open(browser, scenario.Host);
+        await supervisor.LogInAndOpen(keys, $"/tenders/{Target.Id}/lots/{Target.Lot}/trouble");
+        await supervisor.Page.Locator("[data-hold]").AssertContainsText("测试专家九");
+        var form = supervisor.Page.Locator("[data-command=answer_hold]");
+        await form.Locator("[data-name=is_approved] [value=true]").CheckAsync();
+        await form.Locator("[data-name=reason]").FillAsync("同意直接确定");
+        await supervisor.ChooseKeyFiles(keys);
+        await supervisor.SaveScreenshot("answer-hold");
+        await form.Locator("[data-do]").ClickAsync();
+        await supervisor.Finish(form);
+        Assert.Empty(supervisor.Errors);
     }
 
     /// <summary>

@@ -69,5 +69,9 @@ public sealed record LotAnnulled(LotId Lot, string Decision, string Reason) : Lo
         UnprovenSteps = IsUnproven == true ? lot.UnprovenSteps.Add(At) : lot.UnprovenSteps,
     };
 
+    /// <summary>Annuls the lot as the consequence of another command of the authority.</summary>
+    internal static Decision<TenderEvent> ByDecision(LotCommandContext act, string decision, string reason) =>
+        new AnnulLot(act.Id, decision, reason).Decide(act);
+
     internal override TenderCommand ToCommand(IReplayContext replay) => new AnnulLot(Lot, Decision, Reason);
 }

@@ -40,7 +40,7 @@ public sealed record AnswerHold(LotId Lot, int Number, bool IsApproved, string R
 
         if (objection == HoldObjection.Annulment)
         {
-            var annulment = new AnnulLot(Lot, Decision ?? "", Reason).Decide(act);
+            var annulment = LotAnnulled.ByDecision(act, Decision ?? "", Reason);
             return annulment is Decision<TenderEvent>.Accepted { Events: var events }
                 ? events.Insert(0, answered with { Decision = Decision }) : annulment;
         }
