@@ -46,6 +46,6 @@ public sealed class AmendmentSignatureTests
 
         await scenario.Seller.Client.SignTerms(AuctionApiScenario.Id);
 
-        Assert.Equal(start, (await scenario.Seller.Client.Auction(AuctionApiScenario.Id)).Terms.Start);
+        Assert.Equal(start, (await scenario.Seller.Client.Auction(AuctionApiScenario.Id)).Terms.Ladder.Start);
     }
 }

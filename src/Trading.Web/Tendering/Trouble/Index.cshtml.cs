@@ -98,7 +98,6 @@ internal sealed class LotIncidentModel(
 
         if (Hold is { } hold)
         {
-            Offered = Offered.Add("answer_hold", Role.Supervisor);
             var places = hold.Acts.SelectMany(act => act.Without ?? []).Concat(hold.Ranking ?? []).Select(one => one.Bidder);
             var members = (hold.Members ?? []).Select(one => one.Party);
             await LoadPartyNames([.. places, .. members, .. hold.Acts.Select(act => act.Bidder).OfType<PartyId>()], cancellation);

@@ -20,6 +20,7 @@ internal static class IncidentTasks
     public static IEnumerable<OfferedAct> AvailableCommands(Tender tender, Actor actor, DateTimeOffset now) =>
         from lot in tender.Notice is null ? [] : tender.LotsInOrder
         from act in CommandsForLot(tender, lot, actor, now).Concat(HearingRules.AvailableCommands(tender, lot, actor, now))
+            .Concat(HoldRules.TasksOf(tender, lot, actor).Select(task => task.Command))
         select new OfferedAct(lot.Id, act);
 
     private static IEnumerable<string> CommandsForLot(Tender tender, Lot lot, Actor actor, DateTimeOffset now)
