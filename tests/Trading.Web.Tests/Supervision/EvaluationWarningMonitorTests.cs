@@ -21,20 +21,21 @@ public sealed class EvaluationWarningMonitorTests
         using var supervisor = new HttpClient { BaseAddress = host.Url };
         supervisor.DefaultRequestHeaders.Authorization =
             new AuthenticationHeaderValue("Bearer", (await scenario.Supervisor.Client.Login(scenario.Supervisor.Identity)).Token);
-        Assert.Empty(await ReadWarnings(supervisor));
+        var appointed = ("appointments_unapproved", "yellow");
+        Assert.Equal([appointed], await ReadWarnings(supervisor));
 
         // The second member opens the room in a browser while its API client stays active elsewhere.
         using var browser = await BrowserLikeHttpClient.Of(host, committee[1]);
         browser.Http.DefaultRequestHeaders.UserAgent.ParseAdd("Mozilla/5.0");
         Assert.Contains("评标室", await browser.Http.GetStringAsync(Room), StringComparison.Ordinal);
-        Assert.Equal([("expert_moves", "yellow")], await ReadWarnings(supervisor));
+        Assert.Equal([appointed, ("expert_moves", "yellow")], await ReadWarnings(supervisor));
 
         var room = await committee[1].Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot);
-        Assert.Equal([("expert_moves", "yellow"), ("expert_two_places", "red")], await ReadWarnings(supervisor));
+        Assert.Equal([appointed, ("expert_moves", "yellow"), ("expert_two_places", "red")], await ReadWarnings(supervisor));
 
         var marks = (from bid in room.Bids from item in room.Items!.Items select new Mark(bid.Bidder.Value, item.Id, 5.5m)).ToImmutableArray();
         await committee[0].Client.CommitSheet(TenderApiScenario.Id, TenderApiScenario.Lot, marks);
-        Assert.Equal([("expert_moves", "yellow"), ("expert_two_places", "red"), ("marking_minutes", "yellow")], await ReadWarnings(supervisor));
+        Assert.Equal([appointed, ("expert_moves", "yellow"), ("expert_two_places", "red"), ("marking_minutes", "yellow")], await ReadWarnings(supervisor));
 
         // The evidence page linked from the warning shows which committee member is concerned, but only to the
         // supervisor.

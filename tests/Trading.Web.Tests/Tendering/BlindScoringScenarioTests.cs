@@ -123,19 +123,24 @@ public sealed partial class BlindScoringScenarioTests
             },
         };
         var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
-        var member = (await new AwardApiScenario(scenario).RunToCommittee(bidders[0]))[1];
+        var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0]);
+        var member = committee[1];
         var room = await member.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot);
         var (lot, handle) = ($"tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}", room.Bids[0].Parts[0].Content);
         Digest[] digests = [.. contents.Select(content => Digest.Of(content))];
         using var client = await BrowserLikeHttpClient.Of(host, member);
 
-        await Cover(handle);
+        // Hiding a whole file takes a majority.
+        await Cover(member, handle);
+        Assert.Equal(HttpStatusCode.OK, await client.Get($"api/{lot}/contents/{handle}/papers/0"));
+        await Cover(committee[2], handle);
+        await Cover(committee[3], handle);
         Assert.Equal(HttpStatusCode.NotFound, await client.Get($"api/{lot}/contents/{handle}/papers/0"));
         Assert.Equal(new CoveredPage(handle, 0, null), Assert.Single((await member.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Bids[0].Parts[0].Covered!.Value));
         foreach (var digest in digests)
         {
             Assert.Equal(HttpStatusCode.NotFound, await client.Get($"api/{lot}/contents/{digest}"));
-            Assert.Equal(nameof(EvaluationRefusal.PageUnknown), (await Assert.ThrowsAsync<CentreRefusedException>(() => Cover(digest))).Problem.Code);
+            Assert.Equal(nameof(EvaluationRefusal.PageUnknown), (await Assert.ThrowsAsync<CentreRefusedException>(() => Cover(member, digest))).Problem.Code);
         }
 
         var named = (await member.Client.Opening(TenderApiScenario.Id, TenderApiScenario.Lot)).Rows.SelectMany(row => row.Files).Concat(digests).ToArray();
@@ -156,7 +161,8 @@ public sealed partial class BlindScoringScenarioTests
         Assert.Contains($"{handle}", facts, StringComparison.Ordinal);
         Assert.DoesNotMatch("[0-9] K?B", facts);
 
-        Task Cover(Digest content) => member.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(content, 0, null), "页眉有单位名称"));
+        Task Cover(TestUser by, Digest content) => by.Client.Execute(
+            TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(content, 0, null), "页眉有单位名称"));
     }
 
     /// <summary>

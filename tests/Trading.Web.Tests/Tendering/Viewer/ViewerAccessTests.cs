@@ -26,7 +26,8 @@ public sealed class ViewerAccessTests
                 ($"{bidder.Party}/a.pdf", ChinesePdf.Of(["概况", "施工方案"], ("书签", 2))), ($"{bidder.Party}/b.ofd", ViewerSamples.Ofd())),
         };
         var bidders = await ActionFormBrowserTests.RunToPrices(scenario);
-        var expert = (await new AwardApiScenario(scenario).RunToCommittee(bidders[0]))[1];
+        var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0]);
+        var expert = committee[1];
         var bid = (await expert.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Bids[1];
         var (viewer, handle) = ($"{Lot}/viewer?bid={bid.Bidder}", bid.Parts[0].Content);
         var bytes = $"{viewer}&file={handle}-0&handler=Bytes&ranges=";
@@ -76,7 +77,11 @@ public sealed class ViewerAccessTests
         // Once a page or file is hidden for identifying its bidder, no cached copy of it may be served.
         await expert.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(handle, 0, 2), "页眉有单位名称"));
         Assert.NotEqual(whole.Length, (await member.Http.GetByteArrayAsync($"{bytes}0-")).Length);
-        await expert.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(handle, 0, null), "页眉有单位名称"));
+        foreach (var voter in committee.Take(3))
+        {
+            await voter.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(handle, 0, null), "页眉有单位名称"));
+        }
+
         Assert.Equal(HttpStatusCode.UnprocessableEntity, await member.Get($"{bytes}0-"));
     }
 }
