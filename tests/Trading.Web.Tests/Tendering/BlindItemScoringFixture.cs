@@ -77,7 +77,7 @@ public sealed class BlindItemScoringFixture : IAsyncLifetime
         Bidders = [.. sealedBids.Distinct()];
         var award = new AwardApiScenario(scenario);
         var committee = await award.RunToCommittee(bidders[0]);
-        await Read(committee[1]);
+        await Read(committee[1], majority: committee.Take(3));
         await scenario.Host.WaitUntilIdle();
         var cleared = await scenario.Supervisor.Client.Clearing(TenderApiScenario.Id, TenderApiScenario.Lot);
         Assert.NotNull(cleared);
@@ -102,7 +102,7 @@ public sealed class BlindItemScoringFixture : IAsyncLifetime
     /// </summary>
     internal static decimal ScoreOf(string item, int? bidder) => bidder is not { } number ? 6 : (item == "plan" ? 24 : 7) + number;
 
-    private async Task Read(TestUser member)
+    private async Task Read(TestUser member, IEnumerable<TestUser> majority)
     {
         using var client = await BrowserLikeHttpClient.Of(_host!, member);
         var room = $"tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}/evaluation";
@@ -116,7 +116,11 @@ public sealed class BlindItemScoringFixture : IAsyncLifetime
 
         FilesBeforeHiding = await Files(member.Client);
         var part = (await member.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).OfItem("quality").Bids[Array.FindIndex(FilesBeforeHiding["quality"], files => files.Contains("2.png"))].Parts[0];
-        await member.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(part.Content, 1, null), "图片里有单位名称"));
+        foreach (var voter in majority)
+        {
+            await voter.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(part.Content, 1, null), "图片里有单位名称"));
+        }
+
         FilesAfterHiding = await Files(member.Client);
         var known = new CoverPage(TenderApiScenario.Lot, new CoveredPage(Proofs.Primitives.Digest.Of(Technical(member, 2)), 0, null), "试探");
         HideByDigestRefusal = (await Assert.ThrowsAsync<CentreRefusedException>(() => member.Client.Execute(TenderApiScenario.Id, known))).Problem.Code;

@@ -114,7 +114,8 @@ internal sealed class CommitteeSteps(TenderApiScenario scenario, SharedBrowserSc
         await supervisor.ChooseKeyFiles(keys);
         await supervisor.SaveScreenshot("answer-hold");
         await form.Locator("[data-do]").ClickAsync();
-        await supervisor.Finish(form);
+        await supervisor.Confirm();
+        await supervisor.Page.Locator("[data-hold]").AssertCount(0);
         Assert.Empty(supervisor.Errors);
     }
 
