@@ -12,6 +12,17 @@ internal sealed class ExpertInbox(IGrainFactory grains, IExpertDrawIndex draws, 
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation)
     {
         var (found, now) = (new List<InboxItem>(), clock.GetUtcNow());
+        foreach (var pool in visitor.Is(Role.Expert) ? draws.Pools : [])
+        {
+            var own = await grains.GetGrain<IExpertPoolGrain>(pool).OwnFor(visitor.As(Role.Expert));
+            found.AddRange(
+                from refusal in own?.Refusals ?? []
+                select new InboxItem("dispute_refusal", Role.Expert, InboxSubject.General, "您被记录为不参加评审", "/expert")
+                {
+                    Part = refusal.Id, IsOptional = true, Sentence = "属实的，不必办理。", Button = "查看",
+                });
+        }
+
         foreach (var actor in visitor.Roles.Where(role => role is Role.Reception or Role.Attestation).Select(visitor.As))
         {
             foreach (var pool in draws.Pools)

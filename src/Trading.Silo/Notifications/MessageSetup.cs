@@ -3,6 +3,7 @@ using Trading.Grains.Notifications;
 using Trading.Silo.Notifications.Sending;
 using Trading.Silo.Notifications.Watching;
 using Trading.Silo.Outboxes;
+using Trading.Silo.Subscriptions;
 
 namespace Trading.Silo.Notifications;
 
@@ -32,6 +33,7 @@ public static class MessageSetup
         services.AddHostedService<AuctionNotificationJob>();
         services.AddHostedService<PauseNotificationJob>();
         services.AddHostedService<TaskNotificationJob>();
+        services.AddSubscriber<RefusalMessageSender>();
         return services;
     }
 }

@@ -34,6 +34,11 @@ internal sealed class PoolForms(PageLocalizer t, string pool, Role role)
             Button = t["提出申诉"],
         };
 
+    public CommandForm Dispute(string refusal) => new(typeof(DisputeRefusal), _target, t["对应答记录提出异议"], "")
+    {
+        Fixed = new { refusal }, Suffix = refusal, IsEmbedded = true, IsOptional = true, Button = t["与事实不符，告知监督部门"],
+    };
+
     public CommandForm Decide(ExpertNumber number, int assessment) => new(
         typeof(DecideAppeal), _target, t["考评申诉"], "", YesOrNo("stands", "处理结果", t["维持扣分"], t["撤销扣分"]),
         Line("reason", "处理理由"))

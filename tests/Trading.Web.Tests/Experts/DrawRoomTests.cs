@@ -61,7 +61,7 @@ public sealed class DrawRoomTests
         await Print(officer, tender);
         var calling = await UserBrowser.Open(browser, host);
         await RecordCalls(calling, notifier);
-        Assert.Equal(new CallCount(4, 3, 1), (await scenario.Room).Calls);
+        Assert.Equal(new CallCount(4, 3, 1) { Refused = 1 }, (await scenario.Room).Calls);
         await SealedPrintingSteps.Run(browser, host, $"/draws/{ExpertDrawScenario.Id}", "send_to_printer", (officer, scenario.Parties[0]), (users[2], scenario.Parties[2]));
         await UnsealNames(scenario, users, host);
         Assert.All(users.Append(watcher).Append(calling), user => Assert.Empty(user.Errors));

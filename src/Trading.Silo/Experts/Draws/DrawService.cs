@@ -38,11 +38,13 @@ internal sealed class DrawService(
     public Task<ImmutableArray<int>?> Count(DrawTerms terms, DateTimeOffset now, CancellationToken cancellation) =>
         stepRunner.CountCandidates(terms, now, cancellation);
 
-    /// <summary>Sets a timer for the end of each expert's time to answer.</summary>
+    /// <summary>Sets a timer for the end of each expert's time to answer, and of the time to undo a refusal.</summary>
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event) =>
         @event.Stream.KeyOf(Kind) is not { } key ? [] : EventCodec<DrawEvent>.Instance.Decode(@event) switch
         {
             SeatTold e => [new PlannedTimer(Kind, key, $"answer-{e.Place}", e.At + DrawRules.AnswerTime)],
+            SeatAnswered { Answer: SeatAnswer.Declines or SeatAnswer.Silent } e =>
+                [new PlannedTimer(Kind, key, $"answer-{e.Place}", e.At + DrawRules.UndoTime)],
             SeatAnswered e => [new PlannedTimer(Kind, key, $"answer-{e.Place}", null)],
             DrawResumed e => [new PlannedTimer(Kind, key, "answers", e.At + DrawRules.AnswerTime)],
             DrawResumptionAnnounced e => e.Answers.Select(one => new PlannedTimer(Kind, key, $"answer-{one.Place}", one.Until)),
@@ -51,7 +53,7 @@ internal sealed class DrawService(
         };
 
     protected override async Task<DrawRoom?> Advance(DrawId id, CancellationToken cancellation) =>
-        DrawRoom.Of(await stepRunner.RunDueStep(id, cancellation));
+        DrawRoom.Of(await stepRunner.RunDueStep(id, MeetingOn, cancellation));
 
     protected internal override ValueTask<TenderId?> TenderOfJob(string key, CancellationToken cancellation) =>
         new(Find(DrawId.Create(key))?.Room.Terms.Tender);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Trading.Grains.Draws;
 using Trading.Grains.Experts;
 using Trading.Grains.Journal;
+using Trading.Grains.Law;
 using Trading.Grains.Parties;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
@@ -29,8 +30,10 @@ internal sealed class DrawStepRunner(
     private readonly DrawnExpertCache _drawn = new();
 
     /// <summary>Runs the draw's next automatic step, if one is due.</summary>
+    /// <param name="meetingOn">Lists the draws whose committees meet on a day.</param>
     /// <returns>The draw's state before the step.</returns>
-    public async Task<Draw> RunDueStep(DrawId id, CancellationToken cancellation)
+    public async Task<Draw> RunDueStep(
+        DrawId id, Func<DateOnly, IEnumerable<DrawRoom>> meetingOn, CancellationToken cancellation)
     {
         var (failed, stopped) = (await failedLots.Read(cancellation), await suspensions.Read(cancellation));
         var draw = await Read(id, cancellation);
@@ -61,7 +64,9 @@ internal sealed class DrawStepRunner(
             case DrawStage.Sealed or DrawStage.Unsealed or DrawStage.Void:
                 pools.Remove(id);
                 await ReplaceIneligible(draw, cancellation);
+                await ReplaceDoubleBooked(draw, meetingOn, cancellation);
                 await SkipUnresponsive(draw, cancellation);
+                await ConfirmRefusals(draw);
                 break;
         }
 
@@ -314,6 +319,51 @@ internal sealed class DrawStepRunner(
         foreach (var place in await _drawn.FindBooked(draw, other => Read(other, cancellation), Now(draw.Id)))
         {
             await Send(draw.Id, $"booked-{place}", new NoteAnswer(place, SeatAnswer.DrawnBefore));
+        }
+    }
+
+    private async Task ReplaceDoubleBooked(
+        Draw draw, Func<DateOnly, IEnumerable<DrawRoom>> meetingOn, CancellationToken cancellation)
+    {
+        if (draw is not { Stage: DrawStage.Unsealed, Contacts: not null, Terms: { } terms })
+        {
+            return;
+        }
+
+        var now = Now(draw.Id);
+        var others = meetingOn(BeijingDay.Of(terms.Meeting))
+            .Where(room => SimultaneousCommittees.Clash(terms, room.Terms, now - DrawRules.UnsealingTime)).ToList();
+        foreach (var other in others)
+        {
+            foreach (var place in SimultaneousCommittees.FindShared(draw, await Read(other.Id, cancellation), now))
+            {
+                await Send(draw.Id, $"shared-{place}", new NoteAnswer(place, SeatAnswer.DrawnBefore) { SitsElsewhere = true });
+            }
+        }
+    }
+
+    /// <summary>
+    /// Has the pool tell each expert who is down as not coming. It waits until the record can no longer be undone, so
+    /// that no future member's name is stored while the list is sealed. After a restart it waits for the unsealing.
+    /// </summary>
+    private async Task ConfirmRefusals(Draw draw)
+    {
+        var (now, terms) = (Now(draw.Id), draw.Terms!);
+        var isCurrent = draw.Ended is null && now < terms.Meeting + RecordedRefusal.DisputeTime;
+        foreach (var answer in draw.Refusals.Where(one => isCurrent && now >= one.At + DrawRules.UndoTime))
+        {
+            if (_drawn.Find(draw, answer.Place) is not { } expert)
+            {
+                continue;
+            }
+
+            // The same id makes a repeated command harmless.
+            var id = Digest.OfUtf8($"refusal {draw.Sealed!.File} {answer.Place}").ToString()[..32];
+            var refusal = new RecordedRefusal(expert.Number, expert.Party, id, terms.Tender, terms.Lot, terms.Meeting);
+            var pool = expert.LentBy ?? terms.Pool;
+            using var ticket = sequencer.IssueTicket(StreamId.Of(ExpertPoolGrain.Kind, pool).Value);
+            await grains.GetGrain<IExpertPoolGrain>(pool)
+                .Send(ticket, CommandId.Create(id), Actor.Platform, new NoteRefusal(refusal));
         }
     }
 

@@ -13,9 +13,6 @@ namespace Trading.Silo.Experts.Draws;
 /// </summary>
 internal sealed class DrawnExpertCache
 {
-    /// <summary>How long a committee is taken to sit, because a draw states only when it meets.</summary>
-    private static readonly TimeSpan SittingTime = TimeSpan.FromHours(4);
-
     private static readonly TimeSpan KeptAfterMeeting = TimeSpan.FromDays(7);
 
     private readonly ConcurrentDictionary<DrawId, Entry> _draws = [];
@@ -29,11 +26,16 @@ internal sealed class DrawnExpertCache
 
         _draws[draw.Id] = new(
             draw.Terms!, PreviouslyDrawnExperts.Of(names, draw.Terms!),
-            names.Names.ToImmutableDictionary(name => name.Index, name => ExpertEntry.Parse(name.Entry).Party));
+            EntriesOf(names));
     }
 
     /// <summary>Returns a draw's experts and reserves; null if they are not in memory.</summary>
     public PreviouslyDrawnExperts? Find(DrawId draw) => _draws.GetValueOrDefault(draw)?.Experts;
+
+    /// <summary>Returns the expert at a position; null if the list is sealed and no longer in memory.</summary>
+    public ExpertEntry? Find(Draw draw, int place) =>
+        (draw.Unsealed?.Names is { } names ? EntriesOf(names) : _draws.GetValueOrDefault(draw.Id)?.Persons)
+            ?.GetValueOrDefault(place);
 
     /// <summary>
     /// Returns the positions that are next to be called although another tender's committee expects the same person at
@@ -51,24 +53,21 @@ internal sealed class DrawnExpertCache
         _draws[draw.Id] = own with { Terms = terms };
         var uncalled = draw.Waiting.Where(place => !draw.Reached.Contains(place) && !draw.Tries.ContainsKey(place)).ToList();
         var booked = new HashSet<PartyId>();
-        foreach (var (id, other) in _draws.Where(one => Clashes(terms, one.Value.Terms, now)))
+        foreach (var (id, other) in _draws.Where(one => SimultaneousCommittees.Clash(terms, one.Value.Terms, now)))
         {
-            var isShared = uncalled.Exists(place => other.Persons.ContainsValue(own.Persons[place]));
+            var isShared = uncalled.Exists(place => other.Experts.Persons.Contains(own.Persons[place].Party));
             if (isShared && await read(id) is { Ended: null } state)
             {
-                booked.UnionWith(state.Waiting.Concat(state.Accepted).Select(place => other.Persons[place]));
+                booked.UnionWith(state.Waiting.Concat(state.Accepted).Select(place => other.Persons[place].Party));
             }
         }
 
-        return [.. uncalled.Where(place => booked.Contains(own.Persons[place]))];
+        return [.. uncalled.Where(place => booked.Contains(own.Persons[place].Party))];
     }
 
-    /// <summary>
-    /// The lots of one tender may share their experts. A committee that has already met may have finished.
-    /// </summary>
-    private static bool Clashes(DrawTerms own, DrawTerms other, DateTimeOffset now) =>
-        other.Tender != own.Tender && now < other.Meeting && (other.Meeting - own.Meeting).Duration() < SittingTime;
+    private static ImmutableDictionary<int, ExpertEntry> EntriesOf(DrawnNames names) =>
+        names.Names.ToImmutableDictionary(name => name.Index, name => ExpertEntry.Parse(name.Entry));
 
     /// <param name="Persons">The person at each drawn position.</param>
-    private sealed record Entry(DrawTerms Terms, PreviouslyDrawnExperts Experts, ImmutableDictionary<int, PartyId> Persons);
+    private sealed record Entry(DrawTerms Terms, PreviouslyDrawnExperts Experts, ImmutableDictionary<int, ExpertEntry> Persons);
 }

@@ -23,7 +23,7 @@ internal sealed class DrawCallsModel(
 
     public async Task<IActionResult> OnGetAsync(string draw)
     {
-        if (!await Load(draw) || !(await visitors.Find())!.Serves(Room.Centre))
+        if (!await Load(draw, isForNotifier: true) || !(await visitors.Find())!.Serves(Room.Centre))
         {
             return NotFound();
         }

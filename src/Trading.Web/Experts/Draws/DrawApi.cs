@@ -71,11 +71,13 @@ internal sealed class DrawApi(
             throw new RefusedException(ApiRefusals.LoginNeeded);
         }
 
-        Actor[] viewer = [.. (await visitors.Find())?.InEachRole ?? []];
-        return ApiResults.Json(draws.Page(0, 500).Where(room => room.IsVisibleTo(viewer, clock.GetUtcNow())).ToImmutableArray());
+        var viewer = await Viewer();
+        return ApiResults.Json(
+            draws.Page(0, 500).Select(room => room.AsSeenBy(viewer, clock.GetUtcNow())).OfType<DrawRoom>().ToImmutableArray());
     }
 
-    public async Task<IResult> Room(ApiRequestContext call) => ApiResults.Json(await VisibleRoom(call));
+    public async Task<IResult> Room(ApiRequestContext call) =>
+        ApiResults.Json((await Grain(call).View())?.AsSeenBy(await Viewer(), clock.GetUtcNow()) ?? throw Hidden(call));
 
     public async Task<IResult> Actions(ApiRequestContext call) =>
         await Grain(call).ActionsOf(call.Actor) is { } actions ? ApiResults.Json(actions) : throw new RefusedException(ApiRefusals.NotFound);
@@ -116,18 +118,17 @@ internal sealed class DrawApi(
             : throw new RefusedException(ApiRefusals.NotFound);
     }
 
-    private async Task<DrawRoom> VisibleRoom(ApiRequestContext call)
-    {
-        if (await Grain(call).View() is { } room
-            && room.IsVisibleTo((await visitors.Find())?.InEachRole ?? [], clock.GetUtcNow()))
-        {
-            return room;
-        }
+    private async Task<DrawRoom> VisibleRoom(ApiRequestContext call) =>
+        await Grain(call).View() is { } room && room.IsVisibleTo(await Viewer(), clock.GetUtcNow()) ? room : throw Hidden(call);
 
-        // A client logs in again after a 401, so a participant whose token has expired still gets the draw.
-        // The answer is the same for a private draw and an unknown id.
-        throw new RefusedException(HasInvalidToken(call) ? ApiRefusals.LoginNeeded : ApiRefusals.NotFound);
-    }
+    private async Task<Actor[]> Viewer() => [.. (await visitors.Find())?.InEachRole ?? []];
+
+    /// <summary>
+    /// A client logs in again after a 401, so a participant whose token has expired still gets the draw. The answer is
+    /// the same for a private draw and an unknown id.
+    /// </summary>
+    private static RefusedException Hidden(ApiRequestContext call) =>
+        new(HasInvalidToken(call) ? ApiRefusals.LoginNeeded : ApiRefusals.NotFound);
 
     private static bool HasInvalidToken(ApiRequestContext call) =>
         call.Caller is null && call.Http.Request.Headers.Authorization.Count > 0;

@@ -29,7 +29,7 @@ internal sealed class DrawHub(
     /// <summary>Returns a draw's version; null if the draw is unknown or the visitor may not see it yet.</summary>
     internal static long? VisibleVersion(IExpertDrawIndex index, string draw, CurrentUser? user, DateTimeOffset now) =>
         DrawPage.TryParseId(draw, out var id) && index.Find(id) is { } found
-        && found.Room.IsVisibleTo(user?.InEachRole ?? [], now) ? found.Version : null;
+        && found.Room.AsSeenBy([.. user?.InEachRole ?? []], now) is not null ? found.Version : null;
 }
 
 /// <summary>

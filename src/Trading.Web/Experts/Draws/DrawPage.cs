@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Grains.Draws;
 using Trading.Grains.Rounds;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Web.Platform.Components;
 using Trading.Web.Platform.Identity;
@@ -32,7 +33,8 @@ internal abstract class DrawPage(IGrainFactory grains, IExpertDrawIndex draws, T
     protected IDrawGrain Grain => grains.GetGrain<IDrawGrain>(Room.Id.Value);
 
     /// <summary>Loads the draw's view. Returns false if the draw does not exist or the visitor may not see it yet.</summary>
-    protected async Task<bool> Load(string draw)
+    /// <param name="isForNotifier">Whether the page needs only what a notifier may see.</param>
+    protected async Task<bool> Load(string draw, bool isForNotifier = false)
     {
         if (!TryParseId(draw, out var id))
         {
@@ -43,7 +45,9 @@ internal abstract class DrawPage(IGrainFactory grains, IExpertDrawIndex draws, T
         var found = draws.Find(id);
         var room = found?.Room ?? await grains.GetGrain<IDrawGrain>(id.Value).View();
         var visitor = await HttpContext.RequestServices.GetRequiredService<CurrentUserAccessor>().Find();
-        if (room is null || !room.IsVisibleTo(visitor?.InEachRole ?? [], clock.GetUtcNow()))
+        Actor[] viewer = [.. visitor?.InEachRole ?? []];
+        room = isForNotifier ? room?.AsSeenBy(viewer, clock.GetUtcNow()) : room;
+        if (room is null || !(isForNotifier || room.IsVisibleTo(viewer, clock.GetUtcNow())))
         {
             // An unknown id gets the same answer, so that the answer does not disclose a private draw.
             _needsLogin = visitor is null;

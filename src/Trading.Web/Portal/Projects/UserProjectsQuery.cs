@@ -49,7 +49,7 @@ internal sealed class UserProjectsQuery(
         Role.Tenderee => actor.Party == tender.Registration!.Tenderee,
         Role.Agency => actor.Party == tender.Registration!.Agency,
         Role.Custodian => tender.Notice?.Policy.Custodians.Any(one => one.Code == actor.Party.Value) == true,
-        Role.Supervisor or Role.Auditor or Role.Finance or Role.Notifier => actor.Serves(tender.Registration!.Centre),
+        Role.Supervisor or Role.Auditor or Role.Finance => actor.Serves(tender.Registration!.Centre),
         _ => false,
     };
 }

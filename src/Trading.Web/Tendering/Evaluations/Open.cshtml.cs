@@ -23,6 +23,7 @@ internal sealed class OpenDrawModel(
     SpecialtyNames specialties,
     SystemNoticeProjection centre,
     TimeProvider clock,
+    Entropy entropy,
     CurrentUserAccessor visitors)
     : TenderPage(grains, names, clock)
 {
@@ -75,7 +76,9 @@ internal sealed class OpenDrawModel(
         Lent = [.. from one in shares from share in one.Shares where share.IsInForce(Now) select (one.Lender, share)];
         var own = await Grains.GetGrain<ITenderGrain>(Tender.Id.Value).ViewFor((await visitors.Find())!.As(Role.Organisation));
         Requested = own?.Preparations?.FirstOrDefault(one => one.Lot == Lot.Id)?.Draw;
-        Number = $"ZJ-{Digest.OfUtf8($"{Tender.Id}/{Lot.Id}/{Earlier.Length + 1}").ToString()[..12].ToUpperInvariant()}";
+
+        // The notifier sees the number, so it must not be computable from the tender.
+        Number = $"ZJ-{entropy.NewDigest().ToString()[..12].ToUpperInvariant()}";
         Notifiers = await recipients.Notifiers(Tender.Centre, cancellation);
         return Page();
     }
