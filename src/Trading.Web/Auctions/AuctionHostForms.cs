@@ -55,6 +55,7 @@ internal sealed class AuctionHostForms(PageLocalizer t, AuctionId auction, Role 
     public CommandForm TimedResumption(string warning, string? scheduled) => new(
         typeof(ResumeAuction), Target, t["恢复竞价"],
         t["竞买人先收到通知，至少提前 {0}；恢复后重新计时。", warning]
+        + " " + t["累计中止超过十分钟的，系统顺延到 30 分钟工作时间之后。"]
         + (scheduled is null ? "" : " " + t["已通知 {0} 恢复，可以改期。", scheduled]), From)
     {
         Button = t["通知恢复时间"],

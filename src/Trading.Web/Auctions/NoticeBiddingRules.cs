@@ -50,7 +50,8 @@ internal static class NoticeBiddingRules
             : t["共 {0}；结束前 {1}内有报价的，延至该报价后 {1}",
                 AuctionLabels.FormatDuration(times.TimerSeconds, t), AuctionLabels.FormatDuration(times.ExtendWithinSeconds, t)]);
         yield return (t["延时上限"], times.LongestSeconds == 0
-            ? t["没有上限"] : t["限时竞价最长 {0}，到时即结束", AuctionLabels.FormatDuration(times.LongestSeconds, t)]);
+            ? t["没有上限"] : t["限时竞价最长 {0}，到时即结束", AuctionLabels.FormatDuration(times.LongestSeconds, t)]
+                + (terms.Priority.IsEmpty ? "" : t["；最后一次报价，优先权人仍可以在计时内以同价行权"]));
         if (ladder.Ceiling is { } ceiling)
         {
             yield return (t["最高限价（{0}）", AuctionLabels.Unit(terms, t)], $"{AuctionLabels.Yuan(ceiling)} · {AuctionLabels.Of(ladder.AfterCeiling, t)}");

@@ -14,7 +14,7 @@ internal sealed class NegotiationForms(PageLocalizer t, FormLot lot)
 {
     private static readonly CommandFormField Time = Whole("minutes", "给供应商的时间（分钟）", 30, 9999) with
     {
-        Value = "60", Hint = "各家相同，30 到 9999 分钟。", IsForScript = true,
+        Value = "60", Hint = "各家相同，30 到 9999 分钟；其中工作时间不足 30 分钟的，系统顺延。", IsForScript = true,
     };
 
     public IEnumerable<EvaluationTaskForm?> Offers(CommitteeModel page)

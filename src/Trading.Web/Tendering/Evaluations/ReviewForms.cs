@@ -75,7 +75,7 @@ internal sealed class ReviewForms(PageLocalizer t, FormLot lot)
             Reason("text", "请投标人说明什么", "只有这家投标人看得到；要求与答复都写入评标报告。"),
             Whole("minutes", "答复时间（分钟）", 1, 9999) with
             {
-                Value = "60", Hint = "给投标人留出合理的时间；价格说明不少于 30 分钟。", IsForScript = true,
+                Value = "60", Hint = "其中工作时间不足 30 分钟的，系统顺延；投标人答复之后即可继续。", IsForScript = true,
             },
         ])
     {

@@ -53,7 +53,8 @@ internal sealed class ScoringForms(PageLocalizer t, FormLot lot)
         })) with { Hint = "留空的这次不邀请；再次邀请即改期。", IsForScript = true },
         Moment("start", "第一家的开始时间（北京时间）") with
         {
-            Hint = t["至少提前 {0} 分钟通知；其后各家依次进行。", InviteDemonstrations.NoticeMinutes],
+            Hint = t["至少提前 {0} 分钟通知；其后各家依次进行。", InviteDemonstrations.NoticeMinutes]
+                + " " + t["工作时间不足 30 分钟的，系统顺延；投标人到场的，可以提前。"],
         },
         Whole("minutes", "每家的时长（分钟）", 1, InviteDemonstrations.MaximumMinutes),
         Reason("place", "地点", "演示室，或者视频会议的接入方式；受邀的投标人都看得到。") with { Kind = "passage" })

@@ -16,6 +16,7 @@ import { checkGoingOn, checkOffer, isReverse } from './offer-rules';
 import { recordPaths } from './opened-record';
 import { signaturesHold } from './signatures';
 import { totalOf, type PriceBasis } from './total-price';
+import { hasStandingOffers } from './rule-switches';
 
 const longest_lease_months = 240;
 
@@ -158,7 +159,7 @@ function basisOf({ terms }: AuctionStory): PriceBasis {
 function buyerOf(auction: AuctionStory): { readonly number: number; readonly price: number } | null {
   const { top, contenders: goingOn, lot } = auction;
   const [leader, [only]] = [top!, [...goingOn]];
-  return !auction.isAtCeiling || (auction.hasStandingOffers ? goingOn.size === 0 : leader.isOfListing && goingOn.size < 2) ? leader
+  return !auction.isAtCeiling || (hasStandingOffers(auction.rules) ? goingOn.size === 0 : leader.isOfListing && goingOn.size < 2) ? leader
     : only === undefined ? null
     : goingOn.size === 1 ? { number: only, price: leader.price }
     : bestOf(auction) ?? { number: lot ?? leader.number, price: leader.price };

@@ -70,8 +70,8 @@ export class AuctionStory {
 
   private readonly offers: TopOffer[] = [];
 
-  /** @param hasStandingOffers Whether the auction was announced under the rules in which the leader need not confirm. */
-  public constructor(public readonly id: string, public terms: JsonFields, public readonly hasStandingOffers: boolean) {
+  /** @param rules The revision of the rules under which the auction was announced. */
+  public constructor(public readonly id: string, public terms: JsonFields, public readonly rules: number) {
     this.moments = this.published();
   }
 
@@ -81,7 +81,7 @@ export class AuctionStory {
   }
 
   private get leaderStaysIn(): boolean {
-    return this.hasStandingOffers && (!this.hasTerm('needs_two_to_continue') || this.isAtCeiling);
+    return hasStandingOffers(this.rules) && (!this.hasTerm('needs_two_to_continue') || this.isAtCeiling);
   }
 
   public hasTerm(name: string): boolean {
@@ -296,7 +296,7 @@ export async function playAuction(record: OpenedRecord, look: (before: AuctionSt
   }
 
   const rules = first.body.has('law') ? first.body.one('law').number('rules') : 0;
-  const story = new AuctionStory((await record.manifest()).id, first.body.one('terms'), hasStandingOffers(rules));
+  const story = new AuctionStory((await record.manifest()).id, first.body.one('terms'), rules);
   for (const act of acts) {
     look(story, act);
     story.evolve(act);

@@ -4,9 +4,13 @@ import { readOffer, type OfferRecord } from '../records/auctions';
 import type { SaidAct } from './acts';
 import type { AuctionBidder, AuctionStory } from './auction-story';
 import { expect } from './finding';
+import { holderAnswersLastOffer } from './rule-switches';
 
 /** How far the time in an offer may lie from its arrival. */
 const freshness = 5 * 60 * 1_000;
+
+/** The least time in which the holder of a pre-emptive right can answer an offer. */
+const answer_time = 60 * 1_000;
 
 /** A price that falls is the law of the packs of this name. */
 const reverse_pack = 'reverse/';
@@ -25,13 +29,13 @@ export function checkOffer(auction: AuctionStory, { event: { version }, body, at
     bidder?.isAdmitted === true && (stage === 'listing' || auction.contenders.has(offer.number)), `${offer.number} 号不参加此时的竞价`, `bidder number ${offer.number} was not taking part at that time`);
   holds(Math.abs(offer.time.getTime() - now) <= freshness, '报价签署时间与收讫时间相差过大', 'the offer\'s signing time is too far from the time it was received');
   holds(offer.seen <= auction.height, `报价书载明已见 ${offer.seen} 次报价，档案里只有 ${auction.height} 次`, `the offer refers to ${offer.seen} earlier offers, but the archive has only ${auction.height}`);
-  const fault = stage === 'quantity' ? faultOfQuantity(auction, offer) : faultOfPrice(auction, offer, stage === 'bidding');
+  const fault = stage === 'quantity' ? faultOfQuantity(auction, offer) : faultOfPrice(auction, offer, stage === 'bidding', now);
   holds(fault === null, `报价 ${offer.priceFen} 分不合规则（${fault}）`, `the rules refuse the offer of ${offer.priceFen} fen (${fault})`);
   holds(isSignedBy(statement, bidder!, now), '签名不成立', 'its signature is invalid');
   const [price, quantity] = [body.number('price'), body.has('quantity') ? body.number('quantity') : null];
   holds(
     body.number('number') === offer.number && price === offer.priceFen && quantity === offer.quantity, '记录的报价不是所签的', 'the recorded offer differs from the signed one');
-  const [until, expected] = [body.has('until') ? body.time('until').getTime() : null, untilOf(auction, now, offer.priceFen, stage === 'listing')];
+  const [until, expected] = [body.has('until') ? body.time('until').getTime() : null, untilOf(auction, now, offer, stage === 'listing')];
   holds(until === expected, '结束时间不是按规则移动的', `the auction's end time should be ${expected === null ? 'unchanged' : new Date(expected).toISOString()}`);
 }
 
@@ -66,10 +70,15 @@ function faultOfQuantity(auction: AuctionStory, offer: OfferRecord): string | nu
   return isBetter ? faultOfSeen(auction, offer) : 'QuantityNotBetter';
 }
 
-function faultOfPrice(auction: AuctionStory, offer: OfferRecord, isBidding: boolean): string | null {
+function faultOfPrice(auction: AuctionStory, offer: OfferRecord, isBidding: boolean, now: number): string | null {
   const [ladder, price, last, sign] = [auction.terms.one('ladder'), offer.priceFen, auction.top?.price ?? null, isReverse(auction) ? -1 : 1];
   if (offer.quantity === null && isBidding && last === price && auction.isTopOpenToPriority && auction.hasPriority(offer.number)) {
     return null;
+  }
+
+  // After the maximum length, the auction runs on only for that match.
+  if (isBidding && now >= (auction.moments.latest ?? Infinity)) {
+    return 'OffersOver';
   }
 
   const [step, ceiling, distance] = [ladder.number('step'), ladder.has('ceiling') ? ladder.number('ceiling') : null, sign * (price - ladder.number('start'))];
@@ -88,7 +97,7 @@ function faultOfSeen({ top, height }: AuctionStory, { number, seen }: OfferRecor
 }
 
 /** When the time is up after an offer; null for one of the listing, which moves nothing. */
-function untilOf(auction: AuctionStory, at: number, price: number, isListing: boolean): number | null {
+function untilOf(auction: AuctionStory, at: number, { priceFen: price, number }: OfferRecord, isListing: boolean): number | null {
   const { moments: { end, latest }, terms } = auction;
   const [ladder, within] = [terms.one('ladder'), auction.seconds('extend_within_seconds')];
   if (isListing || (ladder.has('ceiling') && price === ladder.number('ceiling') && !auction.isAtCeiling)) {
@@ -96,5 +105,10 @@ function untilOf(auction: AuctionStory, at: number, price: number, isListing: bo
   }
 
   const moved = within === 0 ? at + auction.seconds('timer_seconds') : end - at < within ? at + within : end;
-  return Math.min(moved, latest ?? moved);
+  const limited = Math.min(moved, latest ?? moved);
+  if (terms.texts('priority').length === 0 || !holderAnswersLastOffer(auction.rules)) {
+    return limited;
+  }
+
+  return Math.max(end, auction.hasPriority(number) ? limited : Math.max(moved, at + answer_time));
 }

@@ -4,3 +4,8 @@
 export function hasStandingOffers(rules: number): boolean {
   return rules >= 8;
 }
+
+/** At announcement: the holder of a pre-emptive right can always answer the last offer. */
+export function holderAnswersLastOffer(rules: number): boolean {
+  return rules >= 13;
+}
