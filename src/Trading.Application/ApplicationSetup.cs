@@ -47,7 +47,7 @@ public static class ApplicationSetup
             .AddSingleton<LedgerFactsReader>()
             .AddSingleton<LedgerSynchronizer>()
             .AddSingleton<LotDepositReader>()
-            .AddSingleton<LotLedgerOpener>()
+            .AddSingleton<LedgerOpener>()
             .AddSingleton<BuyerPaymentDueQuery>()
             .AddSingleton<NoticeSigner>()
             .AddSingleton<OfferRateLimiter>()

@@ -1,6 +1,5 @@
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
-using Trading.Grains.Deposits;
 using Trading.Grains.Pools;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
@@ -26,6 +25,8 @@ internal sealed class DemoAuction(DemoParticipants cast, DemoClock clock, DemoSc
     private static readonly Money Step = Money.FromYuan(50_000);
 
     private static readonly Money Deposit = Money.FromYuan(600_000);
+
+    private readonly DemoAuctionDeposits _deposits = new(cast, clock, Id);
 
     /// <summary>The auction firm and its simulated auctioneer; null if the centre hosts the auction itself.</summary>
     public (AuctionHost Host, DemoPerson Auctioneer)? Firm { get; init; }
@@ -61,16 +62,17 @@ internal sealed class DemoAuction(DemoParticipants cast, DemoClock clock, DemoSc
         await cast.Organisation.Client.Execute(Id, new AnnounceAuction(terms));
         await cast.Organisation.Client.SignTerms(Id);
         await cast.Tenderee.Client.SignTerms(Id);
+        await _deposits.Open();
         for (var number = 1; number <= 3; number++)
         {
             var bidder = Bidder(number);
             await bidder.Client.ApplyToBid(Id);
             await DemoTenderContext.ExpectRefusal("DepositMissing", () => cast.Reception.Client.AdmitBidder(Id, number));
-            await cast.Finance.Client.Execute(Id, new EnterDeposit(bidder.Party, Deposit, $"测试流水 {number}"));
+            await _deposits.Pay(bidder, Deposit);
             await cast.Reception.Client.AdmitBidder(Id, number);
         }
 
-        await DemoTenderContext.ExpectRefusal("DepositIsFrozen", () => cast.Finance.Client.Execute(Id, new ReturnDeposit(Bidder(1).Party, "测试退款")));
+        await DemoTenderContext.ExpectRefusal("DepositIsNeeded", _deposits.PrepareRefunds);
         await narrator.Step(
             "厂房挂牌，起始价 600 万元。三家报名，保证金到账并冻结之后才确认资格；期限不足的公告、提前退保证金都被拒绝。",
             "A workshop is listed at a starting price of 6,000,000 yuan. Three bidders are admitted once their deposits are frozen. A short notice period and an early refund are refused.");
@@ -137,6 +139,7 @@ internal sealed class DemoAuction(DemoParticipants cast, DemoClock clock, DemoSc
             $"买卖双方签署成交确认书。竞价档案：{passed} 项核验成立，每次报价都重新判定。",
             $"The buyer and seller sign the sale confirmation. Every offer in the auction archive is replayed: {passed} checks passed.");
         await DemoContract.Sell(cast, narrator, Id, clock.GetUtcNow());
+        await _deposits.RefundAll();
     }
 
     /// <summary>Offers the given price, or else the next increment, based on the latest state.</summary>

@@ -1,3 +1,4 @@
+using Trading.Application.Deposits;
 using Trading.Application.Pipeline;
 using Trading.Application.Platform;
 using Trading.Grains.Auctions;
@@ -14,7 +15,7 @@ namespace Trading.Application.Auctions;
 /// also keeps the asset's photos and files from expiring; these must have been uploaded as public documents.
 /// </summary>
 internal sealed class AnnounceAuctionHandler(
-    CallerUploads uploads, InstalledCentres centres, AuctionFirmQuery firms, IGrainFactory grains)
+    CallerUploads uploads, InstalledCentres centres, AuctionFirmQuery firms, IGrainFactory grains, LedgerOpener ledgers)
     : ICommandHandler<AnnounceAuction, AnnounceAuction>
 {
     public async Task<AnnounceAuction> Prepare(
@@ -34,6 +35,9 @@ internal sealed class AnnounceAuctionHandler(
 
         return request with { Centre = centres.Resolve(request.Centre, context.Actor), IsHostUnlisted = isListed ? null : true };
     }
+
+    public Task Complete(CommandContext context, AnnounceAuction request, CommandOutcome answer) =>
+        ledgers.Open(AuctionId.Create(context.Key));
 
     private async Task<bool> IsSupervisor(PartyId party) => CreditCode.IsValid(party.Value)
         && (await grains.GetGrain<IPartyGrain>(party.Value).View())?.Kind == PartyKind.Supervisor;

@@ -35,6 +35,9 @@ internal sealed class AuctionInbox(
     private static readonly TimeSpan ForfeitureShownFor = TimeSpan.FromDays(30);
 
     private static readonly InboxBlockReason ListingNotStarted = new("挂牌还没有开始。", "The listing has not begun.");
+    private static readonly InboxBlockReason DepositUnconfirmed = new(
+        "保证金是手工登记的，等待另一位财务人员复核。", "The deposit was entered by hand and awaits a second finance officer.");
+
     private static readonly InboxBlockReason ConfirmationNotOpen = new(
         "挂牌截止时询问；届时不确认的，不再参加。", "You must confirm when the listing ends, or you can no longer take part.");
 
@@ -57,6 +60,7 @@ internal sealed class AuctionInbox(
                 var deposits = actor.Role is Role.Bidder or Role.Reception or Role.Finance ? await grains.GetGrain<IDepositGrain>(id.Value).All() : [];
                 var builder = new AuctionItemBuilder(auction, AuctionRoom.Of(auction, now)!, actor, deposits.ToImmutableDictionary(one => one.Party));
                 found.AddRange([.. await ProcedureItems(grain, builder), .. await AfterSale(builder)]);
+                found.AddRange(actor.Role == Role.Finance ? await FinanceItems(builder) : []);
                 found.AddRange(auction.IsSupervisedBy(actor) ? await Warnings(builder) : []);
             }
         }
@@ -120,6 +124,16 @@ internal sealed class AuctionInbox(
         return items;
     }
 
+    private async Task<IEnumerable<InboxItem>> FinanceItems(AuctionItemBuilder builder)
+    {
+        var (_, room, actor, deposits) = builder;
+        var tasks = new AuctionFinanceTasks(room, actor, [.. deposits.Values], builder.Item);
+        var early = AuctionRules.Open.Contains(room.Stage)
+            ? tasks.BeforeAdmission((await register.Compare(room.Id.Value)).View(), builder.HasUnpaidApplicants)
+            : [];
+        return early.Concat(tasks.OfRegister());
+    }
+
     /// <summary>Returns one item for an auction's warnings. A pause has its own task.</summary>
     private async Task<IEnumerable<InboxItem>> Warnings(AuctionItemBuilder builder)
     {
@@ -165,8 +179,7 @@ internal sealed class AuctionInbox(
             });
         }
 
-        if (actor.Role == Role.Tenderee && await register.CreditableAmountOf(room.Id.Value, sold.Buyer) is { Fen: > 0 } amount
-            && (await register.DepositOf(room.Id.Value, sold.Buyer))?.Usable >= amount)
+        if (actor.Role == Role.Tenderee && await register.OfferedSetOff(room.Id.Value, sold.Buyer) is { Fen: > 0 })
         {
             items.Add(builder.Item("set_off_deposit", "竞买保证金抵作价款") with
             {
@@ -236,7 +249,6 @@ internal sealed class AuctionInbox(
             Role.Supervisor when AuctionTaskConditions.IsReviewOverdue(Auction, Room.At) =>
                 [Item("review_buyer", "资格后审") with { Due = Auction.ReviewUntil }],
             Role.Reception => Applicants.Select(AdmissionItem),
-            Role.Finance => OfFinance(),
             Role.Supervisor when Room.Stop?.Authority == Actor.Party =>
                 [Item("lift_auction_stop", "解除竞价暂停") with { Or = ["terminate_auction"], Detail = Room.Paused, Due = Room.Pause?.Due }],
             Role.Organisation or Role.Supervisor when Room is { Stage: AuctionStage.Paused, Until: null, Stop: null } =>
@@ -294,7 +306,8 @@ internal sealed class AuctionInbox(
             {
                 yield return Item("pay_deposit", "缴纳竞买保证金") with
                 {
-                    Or = ["enter_deposit"], Address = $"/auctions/{Room.Id}/deposit", Due = Room.Moments.PayUntil, Button = "查看账户和缴款码",
+                    Or = ["enter_deposit", "import_statement"], Address = $"/auctions/{Room.Id}/deposit",
+                    Due = Room.Moments.PayUntil, Button = "查看账户和缴款码",
                     Sentence = "保证金到账、资格确认之后才能报价。",
                 };
             }
@@ -337,39 +350,26 @@ internal sealed class AuctionInbox(
             {
                 Part = number, TitleWord = number, Address = item.Address + number, Or = ["turn_away_bidder"],
                 Due = HasPaid(bidder) ? Room.Moments.Quiet : Room.Moments.PayUntil,
-                Wait = bidder.AwaitsPartners ? InboxBlockReason.Of(AuctionRefusal.JointBidUnconfirmed)
-                    : HasPaid(bidder) ? null : InboxBlockReason.Of(AuctionRefusal.DepositMissing),
+                Wait = ObstacleTo(bidder),
             };
         }
 
-        /// <summary>
-        /// Returns the finance staff's inbox items for an auction. The item for unpaid deposits does not reveal which
-        /// applicants, or how many, have yet to pay.
-        /// </summary>
-        private IEnumerable<InboxItem> OfFinance()
+        public bool HasUnpaidApplicants => Applicants.Any(one => !HasPaid(one));
+
+        /// <summary>Returns why reception cannot admit an applicant yet, or null.</summary>
+        private InboxBlockReason? ObstacleTo(AuctionBidder bidder)
         {
-            if (Applicants.Any(one => !HasPaid(one)))
+            if (bidder.AwaitsPartners)
             {
-                yield return Item("enter_deposit", "登记保证金到账") with { Due = Room.Moments.PayUntil, Sentence = "有人已经报名，登记到账之后才能确认资格。" };
+                return InboxBlockReason.Of(AuctionRefusal.JointBidUnconfirmed);
             }
 
-            if (Deposits.Values.Any(one => AuctionTaskConditions.SeemsLate(Room, one)))
+            if (!HasPaid(bidder))
             {
-                yield return Item("confirm_arrival", "确认保证金到账时间") with { Address = $"/auctions/{Room.Id}", Due = Room.Moments.Quiet, Or = ["return_deposit"] };
+                return InboxBlockReason.Of(AuctionRefusal.DepositMissing);
             }
 
-            if (Deposits.Values.Any(one => one.AwaitsPayout))
-            {
-                yield return Item("pay_out_deposit", "划转保证金") with { Address = $"/deposits/auctions?q={Room.Id}", Or = ["prepare_refunds"], Button = "办理" };
-            }
-
-            if (Room.Outcome is { } outcome && Deposits.Values.Count(one => one.Refundable.Fen > 0) is > 0 and var count)
-            {
-                yield return Item("return_deposit", "退还竞买保证金") with
-                {
-                    Address = $"/auctions/{Room.Id}", Count = count, Due = outcome.Duties.FirstOrDefault(duty => duty.Id == "deposits")?.Until,
-                };
-            }
+            return Deposits.GetValueOrDefault(bidder.By.Party) is { AwaitsConfirmation: true } ? DepositUnconfirmed : null;
         }
 
         private bool HasPaid(AuctionBidder bidder) =>

@@ -47,7 +47,7 @@ public sealed class BankStatementRouter(
             await accounts.Import(account, ledger.Key, terms, cancellation);
             foreach (var key in active.Union(await accounts.LedgersOf(account)))
             {
-                await synchronizer.Run(key, source.Caller!);
+                await synchronizer.Run(key);
             }
         }
 

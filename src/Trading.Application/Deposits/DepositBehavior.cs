@@ -7,8 +7,8 @@ using Trading.Grains.Shell;
 namespace Trading.Application.Deposits;
 
 /// <summary>
-/// Limits an auction's deposit register to the staff of the auction's centre, and matches payments made by hand with
-/// debits that the ledger already has.
+/// Limits an auction's deposit register to the staff of the auction's centre, and compares what they record with
+/// the bank lines that the ledger already has.
 /// </summary>
 internal sealed class DepositBehavior(IGrainFactory grains, AuctionDepositService deposits) : ICommandBehavior
 {
@@ -17,5 +17,5 @@ internal sealed class DepositBehavior(IGrainFactory grains, AuctionDepositServic
     public async Task Authorize(string key, Actor caller, Type command) =>
         caller.RequireCentre((await grains.GetGrain<IAuctionGrain>(key).Dossier())?.Announced?.Centre);
 
-    public Task AfterDecision(CommandContext context) => deposits.MatchManualPayments(context.Key);
+    public Task AfterDecision(CommandContext context) => deposits.Reconcile(context.Key);
 }

@@ -8,5 +8,5 @@ internal sealed class LedgerBehavior(LedgerSynchronizer synchronizer) : ICommand
 {
     public Type Family => typeof(LedgerCommand);
 
-    public async Task AfterDecision(CommandContext context) => await synchronizer.Run(context.Key, context.Actor);
+    public async Task AfterDecision(CommandContext context) => await synchronizer.Run(context.Key);
 }

@@ -85,7 +85,7 @@ public sealed class LedgerFactsReader(
     {
         { Account: null } => throw new RefusedException(LedgerRefusal.LedgerNotOpen),
         { Tender: { } tender, Lot: { } lot } => await TermsAfterClosing(tender, lot),
-        { Auction: { } auction } when await auctionDeposits.RequiredAmountOf(auction) is { } needed => new DepositTerms(null, needed, null),
+        { Auction: { } auction } when await auctionDeposits.TermsOf(auction) is { } terms => terms,
         _ => throw new RefusedException(ApiRefusals.NotFound),
     };
 

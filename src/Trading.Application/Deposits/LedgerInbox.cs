@@ -103,6 +103,15 @@ internal sealed class LedgerInbox(LotLedgersQuery lots, ILedgerIndex ledgers, ID
             yield return WithCommand(item, "assign_payment", LedgerPendingStep.Unmatched) with { Or = ["explain_line"] };
         }
 
+        if (!ledger.EntriesToCheck.IsEmpty)
+        {
+            yield return item with
+            {
+                Command = "check_entry", Title = "复核致使保证金无效的登记", Due = null,
+                Wait = ledger.EntriesToCheck.All(entry => entry.IsBy(actor)) ? InboxBlockReason.Of(LedgerRefusal.EntryOfOwn) : null,
+            };
+        }
+
         if (ledger.Batches.Where(batch => batch.Stage == BatchStage.Prepared).ToArray() is { Length: > 0 } prepared)
         {
             yield return WithCommand(item, "release_refunds", LedgerPendingStep.Release) with

@@ -11,7 +11,7 @@ internal sealed class PayOutDepositHandler(AuctionDepositService register) : ICo
 {
     public async Task<PayOutDeposit> Prepare(CommandContext context, PayOutDeposit request, CancellationToken cancellation)
     {
-        await register.Reconcile(context.Key, context.Actor);
+        await register.Reconcile(context.Key);
         return request with { IsInLedger = (await register.Compare(context.Key)).IsInLedger(request.Party) };
     }
 }

@@ -7,7 +7,7 @@ namespace Trading.Application.Deposits;
 
 /// <summary>
 /// Handles the request to count the buyer's deposit towards the price. Checks that the caller is the seller, and fills
-/// in the command with the amount that can be credited.
+/// in the command with the amount that can be credited and whether the money is proven.
 /// </summary>
 internal sealed class SetOffDepositHandler(IGrainFactory grains, AuctionDepositService register) : ICommandHandler<SetOffDeposit, SetOffDeposit>
 {
@@ -19,9 +19,11 @@ internal sealed class SetOffDepositHandler(IGrainFactory grains, AuctionDepositS
             throw new RefusedException(AuctionRefusal.AuctionPartyOther);
         }
 
-        await register.Reconcile(context.Key, context.Actor);
-        return request with { Amount = auction.Stage == AuctionStage.Confirmed ? await register.CreditableAmountOf(context.Key, request.Party) : null };
+        await register.Reconcile(context.Key);
+        return request with
+        {
+            Amount = auction.Stage == AuctionStage.Confirmed ? await register.CreditableAmountOf(context.Key, request.Party) : null,
+            IsUnproven = !(await register.Compare(context.Key)).CanPay(request.Party),
+        };
     }
-
-    public Task Complete(CommandContext context, SetOffDeposit request, CommandOutcome answer) => register.Reconcile(context.Key, context.Actor);
 }

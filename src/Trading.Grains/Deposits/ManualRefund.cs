@@ -10,8 +10,8 @@ namespace Trading.Grains.Deposits;
 public sealed record ManualRefund(Deposit Deposit, DateTimeOffset At)
 {
     /// <summary>
-    /// Returns the id prefix for commands that copy a ledger's changes to the deposit register. Do not change the
-    /// format, because stored command ids use it.
+    /// Returns the id prefix of the commands with which earlier releases copied a ledger's changes to the deposit
+    /// register. Do not change the format, because stored command ids use it.
     /// </summary>
     public static string LedgerCommandPrefix(Type command, PartyId party) => $"{GrainJson.NameOf(command)}-{party}-";
 

@@ -62,18 +62,26 @@ internal sealed class AuctionAdmissionForms(IGrainFactory grains, IPartyNames na
 
         var (forms, terms) = (new List<CommandForm>(), auction.Terms!);
         var paid = (await grains.GetGrain<IDepositGrain>(auction.Id.Value).All()).Where(deposit => deposit.Returned is null)
-            .ToDictionary(deposit => deposit.Party, deposit => deposit.Amount);
+            .ToDictionary(deposit => deposit.Party);
         foreach (var bidder in auction.Bidders.Values.Where(bidder => !bidder.IsAdmitted && AuctionRules.Open.Contains(auction.StageAt(now))))
         {
+            var deposit = paid.GetValueOrDefault(bidder.By.Party);
+            var rejection = Rejection(t, auction.Id, bidder.Number, await names.NameOf(bidder.By.Party));
+            if (deposit is { AwaitsConfirmation: true })
+            {
+                forms.Add(rejection with { Sentence = $"{t["保证金待财务复核，复核之后才能确认资格。"]} {rejection.Sentence}" });
+                continue;
+            }
+
             var sentence = t["{0}。保证金到账 {1} 元，应缴 {2} 元；未足额到账的，不能确认。", await DescribeMembers(bidder, isForReception: true),
-                    AuctionLabels.Yuan(paid.GetValueOrDefault(bidder.By.Party)), AuctionLabels.Yuan(terms.Deposit)]
+                    AuctionLabels.Yuan(deposit?.Amount ?? default), AuctionLabels.Yuan(terms.Deposit)]
                 + (terms.Host is { } host && bidder.Certificate?.HolderName == host.Auctioneer.Name ? " " + t["报名人与本场拍卖师同名，请核实；拍卖师不得竞买。"] : "")
                 + (bidder.AwaitsPartners ? " " + t["成员尚未全部确认。"] : "")
                 + (terms.PostQualification is null ? "" : " " + t["本场资格后审，现在只核对保证金。"])
                 + (bidder.Papers.IsEmpty ? " " + t["报名时没有附材料。"] : "");
             forms.Add(Admission(t, auction.Id, bidder.Number, sentence)
                 with { Downloads = AttachmentsOf(auction, bidder) });
-            forms.Add(Rejection(t, auction.Id, bidder.Number, await names.NameOf(bidder.By.Party)));
+            forms.Add(rejection);
         }
 
         var hasAdmitted = auction.Bidders.Values.Any(bidder => bidder.IsAdmitted);

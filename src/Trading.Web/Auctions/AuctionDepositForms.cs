@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Trading.Application.Auctions;
 using Trading.Application.Parties;
+using Trading.Application.Platform;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.Deposits;
@@ -33,6 +34,7 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
             DepositStatus.SetOff => t["保证金 {0} 元已抵作价款。", amount] + excess,
             DepositStatus.Forfeited => t["保证金 {0} 元不予退还。", amount] + excess,
             DepositStatus.Refunded => t["保证金 {0} 元已退还，流水号 {1}。", amount, deposit.Returned!],
+            DepositStatus.Held when deposit.AwaitsConfirmation => t["保证金 {0} 元已登记，等待财务复核。", amount],
             _ when deposit.GuaranteeUntil is not null => t["银行保函 {0} 元已登记，编号 {1}。", amount, deposit.Reference],
             DepositStatus.Frozen when room.Stage == AuctionStage.Confirmed => t["保证金 {0} 元已冻结，价款付清后解冻；也可以抵作价款。", amount],
             DepositStatus.Frozen => t["保证金 {0} 元已到账并冻结，竞价对您结束后解冻。", amount],
@@ -42,37 +44,54 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
         };
     }
 
-    public async Task<IEnumerable<CommandForm>> OfFinance(AuctionRoom room)
+    public async Task<IEnumerable<CommandForm>> OfFinance(AuctionRoom room, Actor officer)
     {
         var forms = new List<CommandForm>
         {
             Entry(t, room.Id, room.Terms.Asset.Name, room.Terms.Deposit, room.Terms.AcceptsGuarantees == true),
         };
 
-        // A deposit that is booked in the ledger must be paid out through the ledger, with a second officer's approval.
         var ledger = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(room.Id.Value)).View();
         foreach (var deposit in await Deposits(room))
         {
-            forms.AddRange(Of(room, deposit, await names.NameOf(deposit.Party), ledger));
+            forms.AddRange(Of(room, deposit, await names.NameOf(deposit.Party), ledger, officer));
         }
 
         return forms;
     }
 
-    private IEnumerable<CommandForm> Of(AuctionRoom room, Deposit deposit, string name, LedgerView ledger)
+    private IEnumerable<CommandForm> Of(AuctionRoom room, Deposit deposit, string name, LedgerView ledger, Actor officer)
     {
-        var payer = new Payer(room.Id, deposit.Party, name, IsCash: deposit.GuaranteeUntil is null);
-        if (AuctionTaskConditions.SeemsLate(room, deposit))
+        var payer = new Payer(room.Id, deposit.Party, name);
+        if (deposit is { AwaitsConfirmation: true, Taken: null } && !(deposit.IsFrozen && deposit.RestsOn(officer)))
+        {
+            var arrival = BeijingTime.Second(deposit.ArrivedAt ?? deposit.EnteredAt);
+            var sentence = t["{0}：{1} 元，凭证号 {2}，{3} 到账。", name, AuctionLabels.Yuan(deposit.Amount), deposit.Reference, arrival]
+                + (deposit.GuaranteeUntil is { } until ? " " + t["保函有效期至 {0}。", FormattableString.Invariant($"{until:O}")] : "");
+            yield return Check(t, payer, deposit.Amount, deposit.Reference, sentence, isConfirmed: !deposit.RestsOn(officer));
+            if (!deposit.RestsOn(officer) && !deposit.IsFrozen)
+            {
+                yield return Check(t, payer, deposit.Amount, deposit.Reference, sentence, isConfirmed: false);
+            }
+        }
+
+        if (AuctionTaskConditions.SeemsLate(room, deposit) && !deposit.IsBookedIn(ledger))
         {
             yield return Arrival(t, payer);
         }
 
-        if (deposit.Refundable.Fen > 0 && !deposit.IsBookedIn(ledger))
+        // Money leaves only through the ledger, with a second officer's approval.
+        if (deposit.GuaranteeUntil is null)
+        {
+            yield break;
+        }
+
+        if (deposit.Refundable.Fen > 0 && !AuctionRules.Open.Contains(room.Stage))
         {
             yield return Refund(t, payer, deposit.Refundable, deposit.Reference);
         }
 
-        if (deposit.AwaitsPayout && !new DepositReconciliation([deposit], [], ledger).IsInLedger(deposit.Party))
+        if (deposit.AwaitsPayout)
         {
             yield return Payout(t, payer, deposit.Taken!.Value);
         }
@@ -81,7 +100,8 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
     private static CommandForm Entry(
         PageLocalizer t, AuctionId auction, string asset, Money due, bool acceptsGuarantees) => new(
         typeof(EnterDeposit), TargetOf(auction), t["登记保证金到账"],
-        t["应缴 {0} 元。付款单位只有财务与登记系统知道。", AuctionLabels.Yuan(due)],
+        t["应缴 {0} 元。付款单位只有财务与登记系统知道。", AuctionLabels.Yuan(due)]
+        + " " + t["导入银行流水即自动登记。没有流水的才在此登记，并须另一位财务人员复核。"],
         [
             Code("party", "付款人的统一社会信用代码或者个人平台编号"), Yuan("amount", "到账金额（元）"),
             Reference("reference", "银行流水号"),
@@ -93,6 +113,15 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
         Button = t["登记到账"], Confirmation = new(new(t["标的"], asset), Amount: null),
     };
 
+    private static CommandForm Check(
+        PageLocalizer t, Payer payer, Money amount, string reference, string sentence, bool isConfirmed) => new(
+        typeof(ConfirmDeposit), TargetOf(payer.Auction), isConfirmed ? t["复核保证金登记"] : t["撤销保证金登记"], sentence)
+    {
+        Button = isConfirmed ? t["已向银行核实，确认"] : t["撤销登记"], Fixed = new { payer.Party, amount, reference, isConfirmed },
+        Suffix = isConfirmed ? payer.Party.Value : $"{payer.Party}-no", IsOptional = !isConfirmed,
+        Confirmation = ConfirmationOf(t, payer, amount),
+    };
+
     private static CommandForm Arrival(PageLocalizer t, Payer payer) => new(
         typeof(ConfirmArrival), TargetOf(payer.Auction), t["确认保证金到账时间"],
         t["{0}：登记的时间不在截止时间之前，请按银行回单填写。", payer.Name], Moment("arrived_at", "到账时间（北京时间）"))
@@ -102,9 +131,9 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
 
     private static CommandForm Refund(PageLocalizer t, Payer payer, Money amount, string reference) => new(
         typeof(ReturnDeposit), TargetOf(payer.Auction),
-        payer.IsCash ? t["退还保证金：{0}", payer.Name] : t["退回保函（不付款）：{0}", payer.Name],
+        t["退回保函（不付款）：{0}", payer.Name],
         t["{0} 元，流水号 {1}。", AuctionLabels.Yuan(amount), reference],
-        Reference("reference", payer.IsCash ? "退款流水号" : "凭证号"))
+        Reference("reference", "凭证号"))
     {
         Button = t["登记退还"], Fixed = new { payer.Party }, Suffix = payer.Party.Value,
         Confirmation = ConfirmationOf(t, payer, amount), IsOptional = true,
@@ -112,8 +141,7 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
 
     private static CommandForm Payout(PageLocalizer t, Payer payer, Money amount) => new(
         typeof(PayOutDeposit), TargetOf(payer.Auction), t["划转保证金"],
-        payer.IsCash ? t["{0} 的 {1} 元划转给出让人或者国库后，在此登记。", payer.Name, AuctionLabels.Yuan(amount)]
-            : t["凭 {0} 的保函向银行索赔 {1} 元，赔付后在此登记。", payer.Name, AuctionLabels.Yuan(amount)],
+        t["凭 {0} 的保函向银行索赔 {1} 元，赔付后在此登记。", payer.Name, AuctionLabels.Yuan(amount)],
         Reference("reference", "银行流水号"))
     {
         Button = t["登记划转"], Fixed = new { payer.Party }, Confirmation = ConfirmationOf(t, payer, amount),
@@ -126,6 +154,5 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
 
     private Task<ImmutableArray<Deposit>> Deposits(AuctionRoom room) => grains.GetGrain<IDepositGrain>(room.Id.Value).All();
 
-    /// <param name="IsCash">Whether the deposit is money instead of a bank guarantee.</param>
-    private sealed record Payer(AuctionId Auction, PartyId Party, string Name, bool IsCash);
+    private sealed record Payer(AuctionId Auction, PartyId Party, string Name);
 }

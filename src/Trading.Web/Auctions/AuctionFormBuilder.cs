@@ -51,7 +51,7 @@ internal sealed class AuctionFormBuilder(
                 Role.Bidder or Role.Tenderee or Role.Agency =>
                     OfBidderOrSeller(room, actor, await Grain(room).ActionsOf(actor)),
                 Role.Reception => await _admissions.OfReception(auction, now),
-                Role.Finance => await _deposits.OfFinance(room),
+                Role.Finance => await _deposits.OfFinance(room, actor),
                 Role.Organisation when room.Stage is AuctionStage.Sold or AuctionStage.Confirmed =>
                     await _enforcement.OfOrganisation(auction, await duties.Of(room.Id.Value), now),
                 Role.Supervisor when !auction.IsSupervisedBy(actor) =>

@@ -118,9 +118,8 @@ internal sealed class ContractPageModel(
 
         if (basis is { Auction: { } sale, WinnerPays: true })
         {
-            return role == Role.Tenderee && await register.CreditableAmountOf(sale, basis.Winner) is { Fen: > 0 } amount
-                && (await register.DepositOf(sale, basis.Winner))?.Usable >= amount
-                    ? Definitions.SetOff(sale, basis.Winner, amount) : null;
+            return role == Role.Tenderee && await register.OfferedSetOff(sale, basis.Winner) is { Fen: > 0 } amount
+                ? Definitions.SetOff(sale, basis.Winner, amount) : null;
         }
 
         var key = basis.Auction is { } auction ? ILedgerGrain.KeyOf(auction) : ILedgerGrain.KeyOf(basis.Tender!.Value, basis.Lot!.Value);

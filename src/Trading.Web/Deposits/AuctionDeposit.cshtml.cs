@@ -8,7 +8,7 @@ using Trading.Web.Platform.Identity;
 namespace Trading.Web.Deposits;
 
 /// <summary>Shows an auction bidder the account and payment code for its deposit (竞买保证金).</summary>
-internal sealed class AuctionDepositModel(IGrainFactory grains, CurrentUserAccessor visitors, LotDepositReader deposits) : PageModel
+internal sealed class AuctionDepositModel(IGrainFactory grains, CurrentUserAccessor visitors, AuctionDepositService deposits) : PageModel
 {
     public AuctionRoom Room { get; private set; } = null!;
 
@@ -21,7 +21,7 @@ internal sealed class AuctionDepositModel(IGrainFactory grains, CurrentUserAcces
             return NotFound();
         }
 
-        (Room, Slip) = (room, await deposits.SlipOf(Trading.Grains.Ledgers.ILedgerGrain.KeyOf(auction), (await visitors.Find())!.Id));
+        (Room, Slip) = (room, await deposits.SlipOf(auction, (await visitors.Find())!.Id));
         return Page();
     }
 }

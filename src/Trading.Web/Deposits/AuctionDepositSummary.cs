@@ -18,15 +18,16 @@ internal enum AuctionDepositState
 }
 
 /// <summary>A deposit with the payer's name.</summary>
-internal sealed record AuctionDepositLine(Deposit Deposit, string Name, AuctionDepositState State, bool IsInLedger);
+/// <param name="IsUnreconciled">Whether it is money that no bank line shows.</param>
+internal sealed record AuctionDepositLine(Deposit Deposit, string Name, AuctionDepositState State, bool IsUnreconciled);
 
 /// <summary>
 /// An auction's deposits, as shown to the finance department. Applicants who have not paid are left out, because only
 /// reception staff may know who has applied.
 /// </summary>
 /// <param name="HasAccount">
-/// Whether the auction's ledger has a bank account that receives the deposits. If not, finance staff enter deposits
-/// manually.
+/// Whether the auction's ledger has a bank account that receives the deposits. If not, finance must set
+/// one.
 /// </param>
 /// <param name="Unmatched">The number of ledger payments not yet matched to a party.</param>
 internal sealed record AuctionDepositSummary(AuctionRoom Room, bool HasAccount, int Unmatched, ImmutableArray<AuctionDepositLine> Lines)
@@ -41,7 +42,8 @@ internal sealed record AuctionDepositSummary(AuctionRoom Room, bool HasAccount, 
     public bool Waits =>
         Unmatched > 0
         || Lines.Any(line =>
-            line.State is AuctionDepositState.ToReturn or AuctionDepositState.Short || line.Deposit.AwaitsPayout);
+            line.State is AuctionDepositState.ToReturn or AuctionDepositState.Short
+            || line.Deposit is { AwaitsPayout: true } or { AwaitsConfirmation: true, Taken: null });
 
     /// <summary>Whether the auction is over and every deposit has been forfeited, set off or refunded.</summary>
     public bool IsSettled => Room.Outcome is not null && !Waits && Lines.All(line => line.State >= AuctionDepositState.Forfeited);
@@ -53,10 +55,12 @@ internal sealed record AuctionDepositSummary(AuctionRoom Room, bool HasAccount, 
     {
         var ledger = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(room.Id.Value)).View();
         var lines = new List<AuctionDepositLine>();
-        foreach (var deposit in await grains.GetGrain<IDepositGrain>(room.Id.Value).All())
+        var deposits = await grains.GetGrain<IDepositGrain>(room.Id.Value).All();
+        var compared = new DepositReconciliation(deposits, [], ledger);
+        foreach (var deposit in deposits)
         {
-            var isInLedger = ledger.Payments.Any(payment => deposit.Includes(payment) && (deposit.Taken is null || payment.IsSpent));
-            lines.Add(new AuctionDepositLine(deposit, await names.NameOf(deposit.Party, cancellation), StateOf(deposit, room), isInLedger));
+            var name = await names.NameOf(deposit.Party, cancellation);
+            lines.Add(new AuctionDepositLine(deposit, name, StateOf(deposit, room), compared.LacksBankLine(deposit)));
         }
 
         return new AuctionDepositSummary(
@@ -80,7 +84,7 @@ internal sealed record AuctionDepositSummary(AuctionRoom Room, bool HasAccount, 
     public decimal Sum(params AuctionDepositState[] states) => Lines.Where(line => line.Deposit.GuaranteeUntil is null && states.Contains(line.State))
         .Sum(line => (line.State == AuctionDepositState.ToReturn ? line.Deposit.Refundable : line.Deposit.Amount).Fen / 100m);
 
-    private static bool AcceptsDeposits(AuctionRoom room) => room.Stage is AuctionStage.Announced or AuctionStage.Listing || room.PausedAt < room.Moments.Quiet;
+    public static bool AcceptsDeposits(AuctionRoom room) => room.Stage is AuctionStage.Announced or AuctionStage.Listing || room.PausedAt < room.Moments.Quiet;
 
     private static AuctionDepositState StateOf(Deposit deposit, AuctionRoom room)
     {

@@ -4,7 +4,6 @@ using Trading.Application.Deposits;
 using Trading.Application.Parties;
 using Trading.Application.Platform.Access;
 using Trading.Grains.Auctions;
-using Trading.Grains.Ledgers;
 using Trading.Grains.Settings;
 using Trading.Grains.Shell;
 using Trading.Web.Platform.Identity;
@@ -41,9 +40,12 @@ internal sealed class AuctionLedgerModel(
             return StatusCode(StatusCodes.Status403Forbidden);
         }
 
-        var ledger = await grains.GetGrain<ILedgerGrain>(ILedgerGrain.KeyOf(auction)).View();
+        var compared = await register.Compare(auction);
+        var ledger = compared.View();
+        var parties = ledger.Payments.Select(payment => payment.Party).OfType<PartyId>()
+            .Union((ledger.Unreconciled ?? []).Select(entry => entry.Party)).Union(ledger.EntriesToCheck.Select(entry => entry.Party));
         var known = new Dictionary<PartyId, string>();
-        foreach (var party in ledger.Payments.Select(payment => payment.Party).OfType<PartyId>().Distinct())
+        foreach (var party in parties)
         {
             known[party] = await names.NameOf(party, cancellation);
         }
@@ -52,11 +54,12 @@ internal sealed class AuctionLedgerModel(
         var role = mayAct ? Role.Finance : visitor.Is(Role.Supervisor) ? Role.Supervisor : Role.Auditor;
         await access.Record(HttpContext, visitor.Person, new AccessEvent.ContentViewed(role, "ledger", null, null, default) { At = default });
         Room = room;
-        var compared = await register.Compare(auction);
         Sheet = new LedgerViewModel(
-            ledger, room.Terms.Deposit, null, [], clock.GetUtcNow(), mayAct, visitor.Person.Certificate, party => known.GetValueOrDefault(party, party.Value))
+            ledger, room.Terms.Deposit, room.Moments.PayUntil, [], clock.GetUtcNow(), mayAct, visitor.Person.Certificate,
+            party => known.GetValueOrDefault(party, party.Value))
         {
             Auction = auction, Proposed = centres.Of(room.Centre).Account, RefundedManually = compared.Settled, Duties = compared.Duties(),
+            AdmitsBidders = AuctionDepositSummary.AcceptsDeposits(room),
         };
         return Page();
     }

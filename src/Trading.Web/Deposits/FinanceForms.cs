@@ -73,6 +73,12 @@ internal sealed class FinanceForms(PageLocalizer t, string ledger)
         Button = t["确认登记"], Fixed = new { line }, Suffix = LedgerViewModel.IdOf(line), IsEmbedded = true,
     };
 
+    public CommandForm Check(int number, bool isConfirmed) => new(typeof(CheckEntry), _target, t["复核致使保证金无效的登记"], "")
+    {
+        Button = isConfirmed ? t["已向银行核实，确认"] : t["撤销登记"], Fixed = new { number, isConfirmed },
+        Suffix = isConfirmed ? $"{number}" : $"{number}-no", IsEmbedded = true, IsOptional = !isConfirmed,
+    };
+
     public CommandForm ClaimListed(int index, DateOnly day, Money amount, string counterparty, string? serial) => new(
         typeof(ClaimLine), _target, t["转入本台账"], "", Reason("依据"))
     {
@@ -115,7 +121,7 @@ internal sealed class FinanceForms(PageLocalizer t, string ledger)
             Reason("理由（改付账户或利息不同时）") with { IsOptional = true },
         ])
     {
-        IsTicked = !payment.MayRedirect, Details = payment.Notes,
+        IsTicked = !payment.MayRedirect && !payment.IsUnidentified, Details = payment.Notes,
     };
 
     public static ImmutableArray<CommandFormField> AccountFields(string path, BankAccount? account) =>
@@ -129,4 +135,8 @@ internal sealed class FinanceForms(PageLocalizer t, string ledger)
 /// <summary>A payment that a batch of refunds may include.</summary>
 /// <param name="MayRedirect">Whether the money may go to another account than the payer's.</param>
 internal sealed record RefundablePayment(
-    string Id, string Label, bool MayRedirect, BankAccount? Suggested, IHtmlContent Notes);
+    string Id, string Label, bool MayRedirect, BankAccount? Suggested, IHtmlContent Notes)
+{
+    /// <summary>Whether nobody has examined whose money it is, so that it may still be a bidder's deposit.</summary>
+    public bool IsUnidentified { get; init; }
+}

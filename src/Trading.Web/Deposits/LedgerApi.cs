@@ -33,7 +33,7 @@ internal sealed class LedgerApi(
     {
         var auction = call.Route("auction", text => TextId.Check(text, 64, "auction"));
         return await auctionRegister.RequiredAmountOf(auction) is null
-            ? throw new RefusedException(ApiRefusals.NotFound) : ApiResults.Json(await deposits.SlipOf(ILedgerGrain.KeyOf(auction), call.Actor.Party));
+            ? throw new RefusedException(ApiRefusals.NotFound) : ApiResults.Json(await auctionRegister.SlipOf(auction, call.Actor.Party));
     }
 
     public async Task<IResult> Report(ApiRequestContext call)
@@ -101,7 +101,7 @@ internal sealed class LedgerApi(
         var ledger = await deposits.Ledger(key).View();
         call.Actor.RequireCentre(ledger.Centre);
         await call.LogAccess(ledger.Tender, ledger.Lot, default);
-        return ApiResults.Json(ledger);
+        return ApiResults.Json(ledger.Auction is { } auction ? (await auctionRegister.Compare(auction)).View() : ledger);
     }
 
     public static string KeyOf(ApiRequestContext call) => call.Route("ledger", key => TextId.Check(key, 32, "ledger"));

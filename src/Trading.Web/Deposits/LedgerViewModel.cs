@@ -10,7 +10,7 @@ using Trading.Grains.Tenders;
 namespace Trading.Web.Deposits;
 
 /// <summary>The view model of a lot's or an auction's ledger.</summary>
-/// <param name="Deadline">The bid deadline, before which all payments are hidden; null for an auction.</param>
+/// <param name="Deadline">The deposits' deadline. A lot's payments are hidden until then.</param>
 /// <param name="Bonds">The bidders' bonds and whether each is still needed; null until the opening begins.</param>
 /// <param name="Own">
 /// The digest of the current user's certificate. The page uses it to avoid offering officers the release of a refund
@@ -50,10 +50,14 @@ internal sealed record LedgerViewModel(
     /// <summary>Whether bidding can still go on or reopen, so that no statement may be imported.</summary>
     public bool IsBidding { get; init; }
 
+    /// <summary>Whether the auction still admits bidders, so that any payment may yet become a deposit.</summary>
+    public bool AdmitsBidders { get; init; }
+
     public DateOnly Today => BeijingDay.Of(Now);
 
     /// <summary>Payments that can be paid out: those no longer needed, and forfeited ones owed to the tenderee.</summary>
     public IEnumerable<Payment> Free => Ledger.Payments.Where(payment => payment is { Stage: PaymentStage.Held } && !RefundedManually.Contains(payment.Id)
+        && !AdmitsBidders && Ledger.EntriesToCheck.All(entry => entry.Before?.Id != payment.Id)
         && (payment.IsSpent || payment.IsInterest || (Bonds is { } known && known.FirstOrDefault(bond => bond.Bidder == payment.Party) is not { IsNeeded: true }
             && !Duties.Any(duty => duty.IsNeeded && duty.Covers(payment)))));
 

@@ -5,8 +5,12 @@ namespace Trading.Web.Tendering;
 /// <summary>Labels and CSS classes of deposit states.</summary>
 internal static class DepositLabels
 {
-    public static string Of(DepositStanding standing) =>
-        standing.IsAccountUnchecked == true ? "已到账，基本账户未核对" : Of(standing.State);
+    public static string Of(DepositStanding standing) => standing switch
+    {
+        { IsUnconfirmed: true } => "财务登记为无效，待复核",
+        { IsAccountUnchecked: true } => "已到账，基本账户未核对",
+        _ => Of(standing.State),
+    };
 
     public static string Of(DepositState state) => state switch
     {
@@ -37,7 +41,7 @@ internal static class DepositLabels
 
     public static string ClassOf(DepositStanding standing) => standing switch
     {
-        { IsAccountUnchecked: true } or { State: DepositState.Undecided } => "wait",
+        { IsAccountUnchecked: true } or { IsUnconfirmed: true } or { State: DepositState.Undecided } => "wait",
         { State: DepositState.Valid } => "good",
         _ => "bad",
     };

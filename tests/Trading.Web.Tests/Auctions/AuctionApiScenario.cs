@@ -30,6 +30,8 @@ internal sealed class AuctionApiScenario(CentreHost host)
 
     public TestUser Finance { get; private set; } = null!;
 
+    public TestUser SecondFinance { get; private set; } = null!;
+
     public TestUser Seller { get; private set; } = null!;
 
     public TestUser Supervisor { get; private set; } = null!;
@@ -52,7 +54,7 @@ internal sealed class AuctionApiScenario(CentreHost host)
     public async Task CreateParticipants(int bidders)
     {
         (Organiser, Reception) = (await host.NewStaff("测试竞价组织员", Role.Organisation), await host.NewStaff("测试竞价受理员", Role.Reception));
-        Finance = await host.NewStaff("测试财务员", Role.Finance);
+        (Finance, SecondFinance) = (await host.NewStaff("测试财务员", Role.Finance), await host.NewStaff("测试财务复核员", Role.Finance));
         Seller = await host.NewParty("测试资产出让人", CentreHost.Code(21), PartyKind.Tenderee, Role.Tenderee);
         Seller.Client.Role = Role.Tenderee;
         Supervisor = await host.NewParty("测试竞价监督部门", CentreHost.Code(22), PartyKind.Supervisor, Role.Supervisor);
@@ -71,9 +73,16 @@ internal sealed class AuctionApiScenario(CentreHost host)
         foreach (var (bidder, index) in Bidders.Select((bidder, index) => (bidder, index)))
         {
             await bidder.Client.ApplyToBid(Id);
-            await Finance.Client.Execute(Id, new EnterDeposit(bidder.Party, Deposit, $"流水 {index + 1}"));
+            await EnterDeposit(Id, bidder.Party, Deposit, $"流水 {index + 1}");
             await Reception.Client.AdmitBidder(Id, index + 1);
         }
+    }
+
+    /// <summary>Has one officer enter a deposit by hand and a second officer confirm it.</summary>
+    public async Task EnterDeposit(AuctionId auction, PartyId party, Money amount, string reference)
+    {
+        await Finance.Client.Execute(auction, new EnterDeposit(party, amount, reference));
+        await SecondFinance.Client.Execute(auction, new ConfirmDeposit(party, amount, reference, IsConfirmed: true));
     }
 
     /// <summary>

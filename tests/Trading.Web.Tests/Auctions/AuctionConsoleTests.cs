@@ -2,6 +2,8 @@ using Microsoft.Playwright;
 using Trading.Client;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
+using Trading.Grains.Deposits;
+using Trading.Proofs.Records;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Survey;
 using Trading.Web.Tests.Tendering.Journeys;
@@ -87,24 +89,26 @@ public sealed class AuctionConsoleTests
         host.Clock.MoveTo((await scenario.Room).Until!.Value);
         Assert.Equal(2, (await scenario.WaitForStage(AuctionStage.Sold)).Outcome!.Number);
 
-        // The buyer reads and signs the sale confirmation, and finance refunds the other bidder's deposit.
+        // The buyer reads and signs the sale confirmation, and a second officer checks an entry made by hand.
         await holder.GoTo(Room);
         await holder.Page.Locator("[data-command=sign_letter] dt:text-is('竞得人')").First.WaitForAsync();
         Assert.Empty(await BrowserPageChecks.CheckAccessibility(holder.Page));
         await holder.AssertNoOverflow("auction-letter-card");
         await SubmitAction(holder, "sign_letter", UserBrowser.KeysOf(scenario.Bidders[1]));
-        var finance = await OpenRoom(browser, host, scenario.Finance);
-        await finance.Page.FillAsync("[data-command=return_deposit] input[data-name=reference]", "退 1");
+        var payer = (await host.NewParty("测试缴款公司", CentreHost.Code(40), PartyKind.Bidder)).Party;
+        await scenario.Finance.Client.Execute(AuctionApiScenario.Id, new EnterDeposit(payer, AuctionApiScenario.Deposit, "补 1"));
+        var finance = await OpenRoom(browser, host, scenario.SecondFinance);
+        await finance.Page.Locator("[data-command=return_deposit]").AssertCount(0);
         await finance.Page.SetViewportSizeAsync(360, 740);
-        await finance.DoubleClick("[data-command=return_deposit] [data-do]");
+        await finance.DoubleClick($"#confirm_deposit-finance{payer} [data-do]");
         var facts = finance.Page.Locator("dialog.step-up .case-facts");
         await facts.AssertContainsText("测试资产一号厂房");
-        await facts.AssertContainsText("测试竞买人1公司");
+        await facts.AssertContainsText("测试缴款公司");
         await facts.AssertContainsText("600,000.00");
-        await finance.AssertNoOverflow("auction-refund-confirmation-phone");
+        await finance.AssertNoOverflow("auction-deposit-confirmation-phone");
         await finance.Confirm();
-        await Eventually.WaitFor("the loser's deposit is returned", async () =>
-            (await scenario.Finance.Client.Deposits(AuctionApiScenario.Id)).Single(one => one.Party == scenario.Bidders[0].Party).Returned);
+        await Eventually.WaitFor("the entry is confirmed", async () => (await scenario.Finance.Client.Deposits(AuctionApiScenario.Id))
+            .SingleOrDefault(one => one.Party == payer && one.Unconfirmed is null));
         Assert.Empty(holder.Errors.Concat(other.Errors).Concat(finance.Errors));
     }
 

@@ -1,6 +1,7 @@
 using Microsoft.Playwright;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
+using Trading.Grains.Deposits;
 using Trading.Grains.Drafts;
 using Trading.Web.Tests.Support;
 using Trading.Web.Tests.Survey;
@@ -194,6 +195,8 @@ public sealed class AuctionRoomTests
             await finance.Page.FillAsync("#enter_deposit-finance-amount", "600,000");
             await finance.Page.FillAsync("#enter_deposit-finance-reference", "测试流水");
             await SubmitAction(finance, "enter_deposit", UserBrowser.KeysOf(scenario.Finance));
+            await scenario.SecondFinance.Client.Execute(
+                AuctionApiScenario.Id, new ConfirmDeposit(bidder.Party, AuctionApiScenario.Deposit, "测试流水", IsConfirmed: true));
             await finance.GoTo(Room);
         }
 

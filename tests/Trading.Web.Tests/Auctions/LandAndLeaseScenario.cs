@@ -127,7 +127,7 @@ internal sealed class LandAndLeaseScenario(AuctionApiScenario scenario, SharedBr
             await BidderB.Client.ApplyToBid(id);
             foreach (var applicant in (await scenario.Reception.Client.AuctionApplicants(id)).Where(one => one.Party != _individual.Party))
             {
-                await scenario.Finance.Client.Execute(id, new EnterDeposit(applicant.Party, (await BidderA.Client.Auction(id)).Terms.Deposit, "测试流水"));
+                await scenario.EnterDeposit(id, applicant.Party, (await BidderA.Client.Auction(id)).Terms.Deposit, "测试流水");
                 await scenario.Reception.Client.AdmitBidder(id, applicant.Number);
             }
         }
@@ -135,6 +135,7 @@ internal sealed class LandAndLeaseScenario(AuctionApiScenario scenario, SharedBr
         scenario.Host.Clock.MoveTo(Start);
         await SubmitAction(scenario.Finance, Shop, "enter_deposit-finance", $"party={_individual.Party}", "amount=5000", $"reference=测试流水 {IdentityNumber}");
         await SubmitAction(scenario.Finance, Shop, $"confirm_arrival-finance{_individual.Party}", $"arrived_at={DraftContentMapper.Write(Start.AddHours(-1))}");
+        await SubmitAction(scenario.SecondFinance, Shop, $"confirm_deposit-finance{_individual.Party}");
         await SubmitAction(scenario.Reception, Shop, "admit_bidder-reception1");
     }
 
@@ -188,7 +189,7 @@ internal sealed class LandAndLeaseScenario(AuctionApiScenario scenario, SharedBr
             await Page.ClickAsync("details:has(> [data-command=set_off_deposit]) > summary");
             await SubmitForm(Page.Locator("[data-command=set_off_deposit]"));
             await Page.Locator("[data-command=set_off_deposit]").AssertCount(0);
-            await SubmitAction(scenario.Finance, id, $"return_deposit-finance{BidderB.Party}", "reference=测试退款");
+            await scenario.Finance.Client.Execute(id, new ReturnDeposit(BidderB.Party, "测试退款"));
         }
 
         await OpenAs(_individual, $"/auctions/{Shop}");
@@ -210,7 +211,8 @@ internal sealed class LandAndLeaseScenario(AuctionApiScenario scenario, SharedBr
         await Page.FillAsync("#decide_auction_hearing-supervisor1-reason", "逾期未申辩，事实清楚");
         await SubmitForm(Page.Locator("#decide_auction_hearing-supervisor1"));
         await Eventually.WaitFor("the forfeiture", async () => (await scenario.Finance.Client.Deposits(Second)).FirstOrDefault(one => one.IsForfeited));
-        await SubmitAction(scenario.Finance, Second, "pay_out_deposit-finance", "reference=测试划转");
+        await scenario.Finance.Client.Execute(Second, new PayOutDeposit(drawn.Buyer!.Value, "测试划转"));
+        await OpenAs(scenario.Finance, $"/auctions/{Second}");
         await _session.GoTo("/deposits/auctions");
         await Page.GetByText("已划转").WaitForAsync();
         await _session.AssertNoOverflow("land-deposits");

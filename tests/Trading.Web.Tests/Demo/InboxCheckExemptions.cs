@@ -38,10 +38,10 @@ internal static class InboxCheckExemptions
     private static readonly string[] OnSiteTasks = ["answer_card", "confirm_card", "report_clue", "respond_to_card", "make_volume", "countersign_volume"];
 
     /// <summary>
-    /// Inbox tasks that may still be open when the main demo ends: refunding the auction's deposits, reporting its
+    /// Inbox tasks that may still be open when the main demo ends: reporting the auction's
     /// data, recording the selected agency's contract, and the tenderee's written report, which no demo submits.
     /// </summary>
-    public static readonly HashSet<string> LeftByTheMainDemo = ["return_deposit", "state_fields", "record_contract", "note_written_report", .. OnSiteTasks];
+    public static readonly HashSet<string> LeftByTheMainDemo = ["state_fields", "record_contract", "note_written_report", .. OnSiteTasks];
 
     /// <summary>
     /// Inbox tasks that the procurement methods demo may leave open. It skips key custody proofs, data reporting and

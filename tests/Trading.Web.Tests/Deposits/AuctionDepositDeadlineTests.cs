@@ -23,7 +23,7 @@ public sealed class AuctionDepositDeadlineTests
         var shown = page.QuerySelector("[data-deposit-deadline] time")!.GetAttribute("datetime")!;
 
         Assert.Equal(deadline, DateTimeOffset.Parse(shown, System.Globalization.CultureInfo.InvariantCulture));
-        Assert.Equal(deadline, (await host.InboxOf(auction.Finance)).Single(one => one.Command == "enter_deposit").Due);
+        Assert.Equal(deadline, (await host.InboxOf(auction.Finance)).Single(one => one.Command == "open_ledger").Due);
         Assert.Equal(deadline, (await host.InboxOf(auction.Reception)).Single(one => one.Command == "admit_bidder").Due);
     }
 }

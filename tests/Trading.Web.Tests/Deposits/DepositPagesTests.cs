@@ -115,6 +115,10 @@ public sealed class DepositPagesTests
         await finance.DoubleClick("#assign_payment-s0001 [data-do]");
         await page.Locator("td").GetByText("银行回单").WaitForAsync();
         await page.WaitForLoadStateAsync();
+
+        // Nobody has examined whose payment this is, so it is not ticked.
+        Assert.False(await page.IsCheckedAsync("#prepare_refunds-refunds-S0003"));
+        await page.CheckAsync("#prepare_refunds-refunds-S0003");
         await page.FillAsync("#prepare_refunds-refunds-S0003-interest", "0");
         await page.FillAsync("#prepare_refunds-refunds-S0003-reason", "银行未结息");
         await finance.DoubleClick("#prepare_refunds [data-do]");

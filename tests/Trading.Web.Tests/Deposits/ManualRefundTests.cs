@@ -43,14 +43,12 @@ public sealed class ManualRefundTests : IAsyncLifetime
         await Pay();
         await Import();
         Assert.DoesNotContain("return_deposit", await Page(""), StringComparison.Ordinal);
-        Assert.Contains("id=\"prepare_refunds-refunds-S0001\"", await Page("/ledger"), StringComparison.Ordinal);
 
         // The manual refund uses the payment id as its reference, just as a ledger refund would, and must still be
         // recognised as manual.
         await RefundByHand("S0001");
 
         await AssertRefused("PaymentRefundedManually", PrepareRefund("S0001"));
-        Assert.DoesNotContain("prepare_refunds-refunds-", await Page("/ledger"), StringComparison.Ordinal);
         Assert.NotNull(Assert.Single(await Finance.Deposits(AuctionApiScenario.Id)).Returned);
 
         _host.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -63,6 +61,22 @@ public sealed class ManualRefundTests : IAsyncLifetime
 
         _host.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.NotEmpty((await Finance.Execute(Key, new DropRefunds(1, "付款日期有误"))).Events);
+    }
+
+    [Fact]
+    public async Task A_refund_is_offered_only_after_admission_has_closed_and_not_after_a_manual_refund()
+    {
+        const string Refund = "id=\"prepare_refunds-refunds-S0001\"";
+        await Pay();
+        await Import();
+        Assert.DoesNotContain(Refund, await Page("/ledger"), StringComparison.Ordinal);
+
+        _host.Clock.MoveTo(AuctionApiScenario.ListingEnd.AddDays(1));
+        await _auction.WaitForStage(AuctionStage.Unsold);
+        Assert.Contains(Refund, await Page("/ledger"), StringComparison.Ordinal);
+
+        await RefundByHand("退 1");
+        Assert.DoesNotContain(Refund, await Page("/ledger"), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -12,7 +12,7 @@ namespace Trading.Application.Tendering.Notices;
 /// After publication, opens the lots' deposit ledgers.
 /// </summary>
 internal sealed class PublishTenderHandler(
-    IGrainFactory grains, NoticeSigner signer, IOpeningReadiness readiness, LotLedgerOpener ledgers)
+    IGrainFactory grains, NoticeSigner signer, IOpeningReadiness readiness, LedgerOpener ledgers)
     : ICommandHandler<PublishTender, PublishTender>
 {
     public async Task<PublishTender> Prepare(CommandContext context, PublishTender request, CancellationToken cancellation)

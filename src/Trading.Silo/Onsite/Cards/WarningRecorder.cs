@@ -1,8 +1,11 @@
+using System.Globalization;
 using Trading.Grains.Auctions;
 using Trading.Grains.Cards;
 using Trading.Grains.Contracts;
+using Trading.Grains.Deposits;
 using Trading.Grains.Draws;
 using Trading.Grains.Evaluations;
+using Trading.Grains.Experts;
 using Trading.Grains.Journal;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;
@@ -39,11 +42,16 @@ internal sealed class WarningRecorder : JournalSubscriber
     /// <summary>An auction's state keeps these acts, so the latest state is examined and no offer starts a check.</summary>
     private static readonly EventFilter AuctionEvents = EventFilter.Kind(
         AuctionGrain.Kind, typeof(BidderTurnedAway), typeof(AuctionHearingOpened), typeof(AuctionTerminated), typeof(AssetSold),
-        typeof(AssetUnsold));
+        typeof(AssetUnsold), typeof(AuctionResumed));
 
-    private static readonly EventFilter Events = TenderEvents | AuctionEvents
+    private static readonly EventFilter DepositEvents = EventFilter.Kind(
+        DepositGrain.Kind, typeof(DepositWasFrozen), typeof(DepositSetOff), typeof(DepositReturned), typeof(DepositPaidOut));
+
+    private static readonly EventFilter Disputes = EventFilter.Kind(ExpertPoolGrain.Kind, typeof(RefusalDisputed));
+
+    private static readonly EventFilter Events = TenderEvents | AuctionEvents | DepositEvents | Disputes
         | EventFilter.Kind(ContractGrain.Kind) | EventFilter.Kind(ILedgerGrain.Kind)
-        | EventFilter.Kind(DrawGrain.Kind, typeof(DrawEnded), typeof(RoundsVoided), typeof(NamesUnsealed));
+        | EventFilter.Kind(DrawGrain.Kind, typeof(DrawEnded), typeof(RoundsVoided), typeof(NamesUnsealed), typeof(SeatAnswered));
 
     private readonly SupervisionAlertService _alerts;
     private readonly AlertSubjectReader _subjects;
@@ -54,6 +62,7 @@ internal sealed class WarningRecorder : JournalSubscriber
     private readonly IGrainFactory _grains;
     private readonly ReadTable<Progress> _checked;
     private readonly WorkQueue _streams;
+    private readonly WorkQueue _disputes;
 
     public WarningRecorder(
         SubscriptionRuntime runtime, SupervisionAlertService alerts, AlertSubjectReader subjects, IConsistentQuery<IExpertDrawIndex> draws,
@@ -63,12 +72,17 @@ internal sealed class WarningRecorder : JournalSubscriber
         (_alerts, _subjects, _draws, _centres, _law, _clock, _grains) = (alerts, subjects, draws, centres, law, clock, grains);
         _checked = Table<Progress>("checked");
         _streams = Queue("streams", Check);
+        _disputes = Queue("disputes", RecordDispute);
     }
 
     protected override ValueTask Handle(RecordedEvent recorded, CancellationToken cancellation)
     {
         var isTooOld = !HasCaughtUp && recorded.RecordedAt < _clock.GetUtcNow() - CatchUpWindow;
-        if (!isTooOld && MayRaiseWarning(recorded))
+        if (!isTooOld && Disputes.Matches(recorded))
+        {
+            _disputes.Add(FormattableString.Invariant($"{recorded.Version} {recorded.Stream.Value}"));
+        }
+        else if (!isTooOld && MayRaiseWarning(recorded))
         {
             _streams.Add(recorded.Stream.Value);
         }
@@ -89,7 +103,11 @@ internal sealed class WarningRecorder : JournalSubscriber
         }
         else if (stream.KeyOf(AuctionGrain.Kind) is { } auction)
         {
-            await CheckAuction(auction, cancellation);
+            await CheckAuction(auction, deposits: null, cancellation);
+        }
+        else if (stream.KeyOf(DepositGrain.Kind) is { } register)
+        {
+            await CheckDeposits(register, cancellation);
         }
         else if (stream.KeyOf(ContractGrain.Kind) is { } contract)
         {
@@ -167,7 +185,43 @@ internal sealed class WarningRecorder : JournalSubscriber
         }
     }
 
-    private async Task CheckAuction(string key, CancellationToken cancellation)
+    /// <param name="key">The event's version and stream, so that the pool's long stream need not be replayed.</param>
+    private async Task RecordDispute(string key, CancellationToken cancellation)
+    {
+        var parts = key.Split(' ', 2);
+        var version = long.Parse(parts[0], CultureInfo.InvariantCulture);
+        var recorded = await Journal.Read(new StreamId(parts[1]), version, cancellation).FirstAsync(cancellation);
+        if (EventCodec<ExpertEvent>.Instance.Decode(recorded) is RefusalDisputed { Refusal: var refusal } disputed
+            && await _subjects.Find(refusal.Tender, refusal.Lot, cancellation) is { } tender)
+        {
+            var inputs = new WarningRuleInputs(tender, tender.Lots[refusal.Lot], _clock.GetUtcNow())
+            {
+                Signs = DrawSupervisionIndicators.None with { DisputedAt = disputed.At },
+            };
+            await Raise(tender, RecordedWarnings.Of(inputs), cancellation);
+        }
+    }
+
+    /// <summary>Examines every entry that there ever was, because a party's new entry replaces its earlier one.</summary>
+    private async Task CheckDeposits(string key, CancellationToken cancellation)
+    {
+        var (register, flagged) = (DepositRules.Initial(key), new Dictionary<(PartyId, DateTimeOffset), Deposit>());
+        await foreach (var recorded in Journal.Read(StreamId.Of(DepositGrain.Kind, key), cancellation: cancellation))
+        {
+            register = DepositRules.Evolve(register, EventCodec<DepositEvent>.Instance.Decode(recorded));
+            foreach (var deposit in register.Deposits.Values.Where(one => (one.UsedUnconfirmedAt ?? one.PaidByHandAt) is not null))
+            {
+                flagged[(deposit.Party, deposit.EnteredAt)] = deposit;
+            }
+        }
+
+        if (flagged.Count > 0)
+        {
+            await CheckAuction(key, new([.. flagged.Values], [], LedgerView.Of(LedgerRules.Initial(key))), cancellation);
+        }
+    }
+
+    private async Task CheckAuction(string key, DepositReconciliation? deposits, CancellationToken cancellation)
     {
         // The grain may learn of a commit after this subscriber does, so its state could lack the event.
         var auction = await Journal.Replay<Auction, AuctionEvent>(
@@ -178,7 +232,7 @@ internal sealed class WarningRecorder : JournalSubscriber
         }
 
         var matter = new CardMatter(terms.Asset.Name, terms.Seller, null, centre, terms.Authority ?? _centres.Of(centre).Authority);
-        foreach (var warning in RecordedWarnings.Of(auction, _clock.GetUtcNow()))
+        foreach (var warning in RecordedWarnings.Of(auction, _clock.GetUtcNow(), deposits))
         {
             await Raise(warning, matter, cancellation);
         }
