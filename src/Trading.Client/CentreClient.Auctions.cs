@@ -51,9 +51,22 @@ public sealed partial class CentreClient
     /// <exception cref="CentreRefusedException">The server refused the command.</exception>
     public async Task<ActAnswer> SignTerms(AuctionId auction, CancellationToken cancellation = default)
     {
-        var terms = (await AuctionActions(auction, cancellation)).ProposedTerms ?? (await Auction(auction, cancellation)).Terms;
+        var terms = await ProposedTerms(auction, cancellation) ?? (await Auction(auction, cancellation)).Terms;
         return await Execute(
             auction, new SignTerms(SignConsent(RecordSubject.Auction, auction.Value, terms.ToDigest())), cancellation: cancellation);
+    }
+
+    /// <summary>Returns the terms that await the seller; null for the centre's staff, who have no actions.</summary>
+    private async Task<AuctionTerms?> ProposedTerms(AuctionId auction, CancellationToken cancellation)
+    {
+        try
+        {
+            return (await AuctionActions(auction, cancellation)).ProposedTerms;
+        }
+        catch (CentreRefusedException refused) when (refused.Problem.Status == 404)
+        {
+            return null;
+        }
     }
 
     /// <summary>
