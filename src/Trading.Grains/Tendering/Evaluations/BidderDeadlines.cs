@@ -14,6 +14,10 @@ internal static class BidderDeadlines
         return (effective, effective == requested ? null : requested);
     }
 
+    /// <summary>Returns when a bidder who must attend in person is due.</summary>
+    public static DateTimeOffset StartOf(LotCommandContext act, DateTimeOffset requested) =>
+        act.Lot.Evaluation!.Rules.GivesFairTime ? FairTime.Start(act.Tender.RecordedCalendar, act.At, requested) : requested;
+
     public static DateTimeOffset Of(
         Tender tender, Evaluation evaluation, DateTimeOffset since, DateTimeOffset requested) =>
         evaluation.Rules.GivesFairTime ? FairTime.Deadline(tender.RecordedCalendar, since, requested) : requested;

@@ -56,6 +56,18 @@ public sealed class DemonstrationTests
         end.When(1, AbsenceOfA);
     }
 
+    [Theory]
+    [InlineData(23)]
+    [InlineData(16)]
+    public void No_slot_is_due_at_night_however_early_it_was_announced(int hour)
+    {
+        var noon = Scoring with { Play = Scoring.Play.At(TestTenderTerms.Beijing(2026, 3, 24, 12, 0)) };
+        var start = TestTenderTerms.Beijing(2026, 3, 24, hour, 30);
+        var invited = noon.When(1, Invitation with { Bidders = hour > 17 ? [A] : [C, A], Start = start, Minutes = 120 });
+        var own = DemonstrationRules.For(invited.Play.State, TenderStageFixture.BidderActor(0))!.Value.Single().Demonstration;
+        Assert.Equal(TestTenderTerms.Beijing(2026, 3, 25, 9, 0), own.Start);
+    }
+
     [Fact]
     public void A_bidder_is_notified_of_its_demonstration_slot_and_can_confirm_it()
     {

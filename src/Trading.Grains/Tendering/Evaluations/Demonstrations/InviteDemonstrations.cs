@@ -8,7 +8,8 @@ namespace Trading.Grains.Evaluations;
 /// <summary>Invites valid bidders to demonstrate one after another. Another invitation replaces a bidder's earlier one.</summary>
 /// <param name="Bidders">The invited bidders, in the order in which they present.</param>
 /// <param name="Start">
-/// When the first bidder begins. If that leaves under 30 working minutes, bidders may come then but are due later.
+/// When the first bidder begins. Each bidder may come as requested, but is due only in working hours and after 30
+/// working minutes.
 /// </param>
 /// <param name="Minutes">The time for each bidder.</param>
 /// <param name="Place">A room, or the details of a video call.</param>
@@ -45,11 +46,24 @@ public sealed record InviteDemonstrations(LotId Lot, ImmutableArray<PartyId> Bid
             return refusal;
         }
 
-        var (start, requested) = BidderDeadlines.Of(act, Start);
-        return new DemonstrationsInvited(act.Id, Bidders, start, Minutes, Place)
+        var due = DueTimes(act);
+        var isMoved = due[^1] != Start.AddMinutes((due.Length - 1) * Minutes);
+        return new DemonstrationsInvited(act.Id, Bidders, Start, Minutes, Place)
         {
-            At = act.At, By = act.Actor, Requested = requested,
+            At = act.At, By = act.Actor, Due = isMoved ? due : null,
         };
+    }
+
+    private ImmutableArray<DateTimeOffset> DueTimes(LotCommandContext act)
+    {
+        var (due, next) = (ImmutableArray<DateTimeOffset>.Empty, Start);
+        while (due.Length < Bidders.Length)
+        {
+            due = due.Add(BidderDeadlines.StartOf(act, next));
+            next = due[^1].AddMinutes(Minutes);
+        }
+
+        return due;
     }
 }
 
@@ -57,21 +71,25 @@ public sealed record InviteDemonstrations(LotId Lot, ImmutableArray<PartyId> Bid
 [ReplayCheck("closed-sheets")]
 public sealed record DemonstrationsInvited(LotId Lot, ImmutableArray<PartyId> Bidders, DateTimeOffset Start, int Minutes, string Place) : CommitteeEvent(Lot)
 {
-    /// <summary>The time that the chair asked for, if it gave too little notice; otherwise null.</summary>
-    public DateTimeOffset? Requested { get; init; }
+    /// <summary>When each bidder is due, if the chair's times had to be moved; otherwise null.</summary>
+    public ImmutableArray<DateTimeOffset>? Due { get; init; }
 
     internal override Evaluation Evolve(Evaluation evaluation) => evaluation with
     {
         Demonstrations =
         [
             .. evaluation.Demonstrations.ExceptBy(Bidders, one => one.Bidder),
-            .. Bidders.Select((bidder, before) => new Demonstration(bidder, before + 1, Start.AddMinutes(before * Minutes), Minutes, Place, At)
-            {
-                EarlyStart = Requested?.AddMinutes(before * Minutes),
-            }),
+            .. Bidders.Select(SlotOf),
         ],
     };
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>
-        new InviteDemonstrations(Lot, Bidders, Requested ?? Start, Minutes, Place);
+        new InviteDemonstrations(Lot, Bidders, Start, Minutes, Place);
+
+    private Demonstration SlotOf(PartyId bidder, int before)
+    {
+        var requested = Start.AddMinutes(before * Minutes);
+        var due = Due?[before] ?? requested;
+        return new(bidder, before + 1, due, Minutes, Place, At) { EarlyStart = due == requested ? null : requested };
+    }
 }
