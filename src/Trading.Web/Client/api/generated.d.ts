@@ -205,6 +205,13 @@ export interface components {
             readonly text: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly AnswerHold: {
+            readonly number: number;
+            readonly is_approved: boolean;
+            readonly reason: string;
+            readonly decision?: string;
+            readonly lot: components["schemas"]["LotId"];
+        };
         readonly AnswerInvitation: {
             readonly accepts: boolean;
             readonly lot: components["schemas"]["LotId"];
@@ -230,6 +237,11 @@ export interface components {
             readonly until: components["schemas"]["Day"];
             readonly agrees: boolean;
             readonly lot: components["schemas"]["LotId"];
+        };
+        readonly AnswerWaiver: {
+            readonly party: components["schemas"]["PartyId"];
+            readonly is_approved: boolean;
+            readonly reason: string;
         };
         readonly AppealAgency: {
             readonly party: components["schemas"]["PartyId"];
@@ -625,6 +637,10 @@ export interface components {
             readonly notice: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly CheckEntry: {
+            readonly number: number;
+            readonly is_confirmed: boolean;
+        };
         readonly CheckIn: {
             readonly place: number;
             readonly kind: components["schemas"]["CheckInKind"];
@@ -787,6 +803,12 @@ export interface components {
         readonly ConfirmDemonstration: {
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly ConfirmDeposit: {
+            readonly party: components["schemas"]["PartyId"];
+            readonly amount: components["schemas"]["Money"];
+            readonly reference: string;
+            readonly is_confirmed: boolean;
+        };
         readonly ConfirmHolidays: {
             readonly number: number;
         };
@@ -932,6 +954,7 @@ export interface components {
         readonly CoverPage: {
             readonly page: components["schemas"]["CoveredPage"];
             readonly reason: string;
+            readonly is_unreadable?: boolean;
             readonly lot: components["schemas"]["LotId"];
         };
         readonly CoveredPage: {
@@ -1109,6 +1132,9 @@ export interface components {
         readonly DismissCard: {
             readonly reason: string;
         };
+        readonly DisputeRefusal: {
+            readonly refusal: string;
+        };
         /** @enum {string} */
         readonly DossierFolder: "plan" | "notices" | "documents" | "bids" | "opening" | "evaluation" | "award" | "contract" | "bonds" | "cards" | "credit" | "supervision" | "sources" | "recordings" | "proof";
         readonly DraftBasis: {
@@ -1221,6 +1247,7 @@ export interface components {
             readonly place: number;
             readonly answer: components["schemas"]["SeatAnswer"];
             readonly reason?: string;
+            readonly sits_elsewhere?: boolean;
         } | {
             /** @enum {string} */
             readonly type: "note_dismissed";
@@ -1491,6 +1518,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1502,6 +1530,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1512,6 +1541,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1523,6 +1553,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1536,6 +1567,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1550,6 +1582,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1558,6 +1591,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1569,6 +1603,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         };
@@ -1642,6 +1677,7 @@ export interface components {
             readonly opinions?: readonly components["schemas"]["CandidateOpinion"][];
             readonly ties?: components["schemas"]["TieChoice"];
             readonly alerts?: readonly components["schemas"]["ExternalAlert"][];
+            readonly unsecured?: readonly components["schemas"]["PartyId"][];
             readonly lot: components["schemas"]["LotId"];
         };
         readonly FindScoreAbnormal: {
@@ -1674,6 +1710,7 @@ export interface components {
             readonly grounds: readonly components["schemas"]["CheckedGround"][];
             readonly is_awaited: boolean;
             readonly needs_hearing?: boolean;
+            readonly held_until?: components["schemas"]["Day"];
         };
         readonly FormAwardPanel: {
             readonly members: readonly components["schemas"]["PanelMember"][];
@@ -1687,6 +1724,7 @@ export interface components {
             readonly attestation_certificate: string;
             readonly supervisor_certificate: string;
             readonly appointed?: string;
+            readonly ground?: string;
         };
         readonly FormulaDraw: {
             readonly name: string;
@@ -2062,6 +2100,7 @@ export interface components {
             readonly place: number;
             readonly answer: components["schemas"]["SeatAnswer"];
             readonly reason?: string;
+            readonly sits_elsewhere?: boolean;
         };
         readonly NoteContract: {
             readonly day: components["schemas"]["Day"];
@@ -2933,6 +2972,7 @@ export interface components {
             readonly reason: string;
             readonly drawn?: readonly components["schemas"]["Digest"][];
             readonly blinding?: components["schemas"]["Digest"];
+            readonly ground?: string;
             readonly lot: components["schemas"]["LotId"];
         };
         /** @enum {string} */
@@ -2998,11 +3038,13 @@ export interface components {
             readonly answer_exit: components["schemas"]["AnswerExit"];
             readonly answer_finding: components["schemas"]["AnswerFinding"];
             readonly answer_hearing: components["schemas"]["AnswerHearing"];
+            readonly answer_hold: components["schemas"]["AnswerHold"];
             readonly answer_invitation: components["schemas"]["AnswerInvitation"];
             readonly answer_objection: components["schemas"]["AnswerObjection"];
             readonly answer_payment: components["schemas"]["AnswerPayment"];
             readonly answer_round: components["schemas"]["AnswerRound"];
             readonly answer_validity_extension: components["schemas"]["AnswerValidityExtension"];
+            readonly answer_waiver: components["schemas"]["AnswerWaiver"];
             readonly appeal_agency: components["schemas"]["AppealAgency"];
             readonly appeal_assessment: components["schemas"]["AppealAssessment"];
             readonly appeal_penalty: components["schemas"]["AppealPenalty"];
@@ -3043,6 +3085,7 @@ export interface components {
             readonly change_contact: components["schemas"]["ChangeContact"];
             readonly change_fields: components["schemas"]["ChangeFields"];
             readonly change_method: components["schemas"]["ChangeMethod"];
+            readonly check_entry: components["schemas"]["CheckEntry"];
             readonly check_in: components["schemas"]["CheckIn"];
             readonly check_qualifications: components["schemas"]["CheckQualifications"];
             readonly choose_agency: components["schemas"]["ChooseAgency"];
@@ -3065,6 +3108,7 @@ export interface components {
             readonly confirm_cover: components["schemas"]["ConfirmCover"];
             readonly confirm_custodian_key: components["schemas"]["ConfirmCustodianKeyRequest"];
             readonly confirm_demonstration: components["schemas"]["ConfirmDemonstration"];
+            readonly confirm_deposit: components["schemas"]["ConfirmDeposit"];
             readonly confirm_holidays: components["schemas"]["ConfirmHolidays"];
             readonly confirm_hour: components["schemas"]["ConfirmHour"];
             readonly confirm_opening: components["schemas"]["ConfirmOpening"];
@@ -3102,6 +3146,7 @@ export interface components {
             readonly discard_draft: components["schemas"]["DiscardDraft"];
             readonly discharge_person: components["schemas"]["DischargePerson"];
             readonly dismiss_card: components["schemas"]["DismissCard"];
+            readonly dispute_refusal: components["schemas"]["DisputeRefusal"];
             readonly draft_contract: components["schemas"]["DraftContract"];
             readonly draft_office_scores: components["schemas"]["DraftOfficeScoresRequest"];
             readonly draft_paper: components["schemas"]["DraftPaper"];
@@ -3362,6 +3407,7 @@ export interface components {
             readonly succeed_key: components["schemas"]["SucceedKeyRequest"];
             readonly summarise_framework: components["schemas"]["SummariseFramework"];
             readonly supplement_framework: components["schemas"]["FrameworkSupplement"];
+            readonly support_motion: components["schemas"]["SupportMotion"];
             readonly suspend_agency: components["schemas"]["SuspendAgency"];
             readonly suspend_expert: components["schemas"]["SuspendExpert"];
             readonly take_card_to_pool: components["schemas"]["TakeCardToPool"];
@@ -3669,6 +3715,7 @@ export interface components {
         readonly SetOffDeposit: {
             readonly party: components["schemas"]["PartyId"];
             readonly amount?: components["schemas"]["Money"];
+            readonly is_unproven?: boolean;
         };
         readonly SharedNotice: {
             readonly number: string;
@@ -3901,6 +3948,11 @@ export interface components {
             readonly has_supplement: boolean;
             readonly missing: number;
             readonly missing_by_part: readonly number[];
+        };
+        readonly SupportMotion: {
+            readonly motion: string;
+            readonly reason: string;
+            readonly lot: components["schemas"]["LotId"];
         };
         readonly SuspendAgency: {
             readonly party: components["schemas"]["PartyId"];
