@@ -26,5 +26,6 @@ public sealed record ConfirmArrival(PartyId Party, DateTimeOffset ArrivedAt) : D
 public sealed record ArrivalConfirmed(PartyId Party, DateTimeOffset ArrivedAt) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book.With(Party, deposit => deposit with { ArrivedAt = ArrivedAt, Unconfirmed = Unconfirmed });
+        book.Remember(Party, Unconfirmed)
+            .With(Party, deposit => deposit with { ArrivedAt = ArrivedAt, Unconfirmed = Unconfirmed });
 }

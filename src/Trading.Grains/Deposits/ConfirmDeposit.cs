@@ -48,11 +48,13 @@ public sealed record DepositConfirmed(PartyId Party) : DepositEvent
         book.With(Party, deposit => deposit with { Unconfirmed = null });
 }
 
-/// <summary>An unconfirmed entry was struck out (撤销保证金登记).</summary>
+/// <summary>An unconfirmed entry was struck out (撤销保证金登记). The entry that it replaced is valid again.</summary>
 [Title("撤销保证金登记", "Entry of a deposit struck out")]
 [Visible(Visibility.Restricted)]
 public sealed record DepositStruckOut(PartyId Party) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book with { Deposits = book.Deposits.Remove(Party) };
+        book.Replaced?.GetValueOrDefault(Party) is { } earlier
+            ? book.With(Party, _ => earlier with { IsFrozen = false })
+            : book with { Deposits = book.Deposits.Remove(Party) };
 }

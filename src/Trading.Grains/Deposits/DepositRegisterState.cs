@@ -14,6 +14,15 @@ public sealed record DepositRegisterState(string Key)
     /// <summary>Deposits by payer.</summary>
     public ImmutableDictionary<PartyId, Deposit> Deposits { get; init; } = ImmutableDictionary<PartyId, Deposit>.Empty;
 
+    /// <summary>Each entry as it was before one officer last replaced or changed it; null if none was.</summary>
+    public ImmutableDictionary<PartyId, Deposit>? Replaced { get; init; }
+
+    /// <summary>Remembers an entry that one officer is changing, so that striking out the change restores it.</summary>
+    internal DepositRegisterState Remember(PartyId party, Actor? officer) =>
+        officer is not null && Deposits.GetValueOrDefault(party) is { AwaitsConfirmation: false } entry
+            ? this with { Replaced = (Replaced ?? ImmutableDictionary<PartyId, Deposit>.Empty).SetItem(party, entry) }
+            : this;
+
     /// <summary>Applies a change to a deposit, if it exists.</summary>
     internal DepositRegisterState With(PartyId party, Func<Deposit, Deposit> change) =>
         Deposits.TryGetValue(party, out var deposit) ? this with { Deposits = Deposits.SetItem(party, change(deposit)) } : this;

@@ -75,7 +75,7 @@ public sealed record DepositEntered(PartyId Party, Money Amount, string Referenc
     public DateOnly? GuaranteeUntil { get; init; }
 
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book with
+        book.Remember(Party, Unconfirmed) with
         {
             Deposits = book.Deposits.SetItem(
                 Party,
@@ -93,7 +93,7 @@ public sealed record DepositEntered(PartyId Party, Money Amount, string Referenc
 public sealed record GuaranteeRenewed(PartyId Party, Money Amount, string Reference, DateOnly Until) : DepositEvent
 {
     internal override DepositRegisterState Evolve(DepositRegisterState book) =>
-        book.With(Party, deposit => deposit with
+        book.Remember(Party, Unconfirmed).With(Party, deposit => deposit with
         {
             Amount = Amount, Reference = Reference, GuaranteeUntil = Until, Unconfirmed = Unconfirmed,
         });

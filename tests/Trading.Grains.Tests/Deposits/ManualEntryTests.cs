@@ -41,6 +41,17 @@ public sealed class ManualEntryTests
     }
 
     [Fact]
+    public void Striking_out_a_change_restores_the_entry_before_it()
+    {
+        var strike = Act(SecondOfficer, Confirmation with { IsConfirmed = false });
+        var returned = Confirmed.When(Act(Actor.Platform, new ReturnDeposit(A, "R1")));
+        Assert.Equal(returned.State.Deposits[A], returned.When(Act(FirstOfficer, Entry(A))).When(strike).State.Deposits[A]);
+
+        var redated = Confirmed.When(Act(FirstOfficer, new ConfirmArrival(A, Deadline.AddDays(-9))));
+        Assert.Equal(Confirmed.State.Deposits[A], redated.When(strike).State.Deposits[A]);
+    }
+
+    [Fact]
     public void One_officers_admission_or_refund_is_accepted_with_an_alert()
     {
         Assert.Empty(Warnings(Entered, Open.State));

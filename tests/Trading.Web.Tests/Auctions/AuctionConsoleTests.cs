@@ -100,7 +100,7 @@ public sealed class AuctionConsoleTests
         var finance = await OpenRoom(browser, host, scenario.SecondFinance);
         await finance.Page.Locator("[data-command=return_deposit]").AssertCount(0);
         await finance.Page.SetViewportSizeAsync(360, 740);
-        await finance.DoubleClick($"#confirm_deposit-finance{payer} [data-do]");
+        await finance.DoubleClick($"#confirm_deposit-finance{payer.Value.ToLowerInvariant()} [data-do]");
         var facts = finance.Page.Locator("dialog.step-up .case-facts");
         await facts.AssertContainsText("测试资产一号厂房");
         await facts.AssertContainsText("测试缴款公司");
