@@ -95,6 +95,9 @@ step_installed_package() {
 # A busy centre on SQLite and one on PostgreSQL are killed, cut off, filled up, backed up and restored.
 step_chaos_test() { use_server_package && dotnet run --no-build --project tests/Trading.Web.Tests -- chaos; }
 
+# A cluster with a synchronous replica and MinIO suffers each kind of fault once, and loses no receipt.
+step_fault_test() { dotnet run --no-build --project tests/Trading.Web.Tests -- faults; }
+
 # The tests run the next two demos on fixed dates; here they start today. The first runs on glibc 2.28.
 step_methods_demo() { use_server_package && use_old_glibc && demo methods 5090 --demo=methods | tail -1; }
 

@@ -4,7 +4,8 @@ using Xunit.Runner.InProc.SystemConsole;
 namespace Trading.Web.Tests;
 
 /// <summary>
-/// Entry point for the tests, the killable test server, the chaos test, released demos, failover measurements and repeated runs.
+/// Entry point for the tests, the killable test server, the chaos and fault tests, released demos, failover measurements
+/// and repeated runs.
 /// </summary>
 internal static class Program
 {
@@ -20,6 +21,17 @@ internal static class Program
         {
             await Chaos.ChaosTestRunner.Run(chaosArguments);
             return 0;
+        }
+
+        if (arguments is [Faults.Seeded.SeededFaultTest.CommandName, .. var faultArguments])
+        {
+            await Faults.Seeded.SeededFaultTest.Run(faultArguments);
+            return 0;
+        }
+
+        if (arguments is [Faults.Seeded.SupervisedNode.CommandName, var clockFile, .. var nodeSettings])
+        {
+            return await Faults.Seeded.SupervisedNode.Serve(clockFile, nodeSettings);
         }
 
         if (arguments is [Released.ReleasedDemoRunner.CommandName, var demoPath, .. var scenarios])

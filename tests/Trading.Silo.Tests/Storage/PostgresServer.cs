@@ -103,7 +103,10 @@ internal sealed class PostgresServer : IDisposable
     /// Kills the server to simulate a crash, then starts it again. The server is shared by the whole process, so call
     /// this only if no other test is using it.
     /// </summary>
-    public static void Restart() => Shared.Value._shell.StandardInput.WriteLine("again");
+    public static void Restart() => Shared.Value.Crash();
+
+    /// <summary>Kills this server, then starts it again.</summary>
+    public void Crash() => _shell.StandardInput.WriteLine("again");
 
     /// <summary>Runs one statement as the superuser, and returns its first value.</summary>
     public object? Execute(string sql)
@@ -127,7 +130,7 @@ internal sealed class PostgresServer : IDisposable
         _shell.Dispose();
     }
 
-    private bool AcceptsConnections()
+    public bool AcceptsConnections()
     {
         try
         {

@@ -26,13 +26,15 @@ internal sealed class TestS3Server
         """;
 
     private static readonly TimeSpan StartupTimeout = TimeSpan.FromMinutes(2);
-    private static readonly Lazy<TestS3Server> Shared = new(() => new TestS3Server());
+    private static readonly Lazy<TestS3Server> Shared = new(() => new TestS3Server(Path.GetTempPath()));
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("trading-objects-").FullName;
+    private readonly string _folder;
     private readonly Process _shell;
 
-    private TestS3Server()
+    /// <summary>Starts a server whose folder is on the given disk.</summary>
+    public TestS3Server(string disk)
     {
+        _folder = Directory.CreateDirectory(Path.Combine(disk, $"trading-objects-{Guid.NewGuid():N}")).FullName;
         var program = Program ?? throw new ServerNotInstalledException("MinIO is not installed (conda-forge: minio-server).");
         Port = FreePort();
         _shell = Process.Start(new ProcessStartInfo("sh", ["-c", Script, "sh", program, _folder, $"{Port}"])
@@ -74,6 +76,13 @@ internal sealed class TestS3Server
         {
             ServiceURL = $"http://127.0.0.1:{Port}", ForcePathStyle = true, AuthenticationRegion = "us-east-1", DefaultConfigurationMode = DefaultConfigurationMode.Standard,
         });
+
+    /// <summary>Stops the server and deletes its data.</summary>
+    public void Stop()
+    {
+        _shell.StandardInput.Close();
+        _shell.WaitForExit();
+    }
 
     private bool AcceptsConnections()
     {
