@@ -13,12 +13,13 @@ internal sealed class WorkerProcess : IDisposable
     private readonly Process _process;
     private readonly Task<string?> _error;
     private readonly byte[] _buffer = new byte[Frame.BlockSize];
+    private readonly TaskCompletionSource _disposed = new();
 
     public WorkerProcess(ProcessStartInfo command)
     {
         try
         {
-            _process = Process.Start(command)!;
+            _process = Start(command);
         }
         catch (Win32Exception e)
         {
@@ -48,12 +49,35 @@ internal sealed class WorkerProcess : IDisposable
     public void Dispose()
     {
         _process.Kill(entireProcessTree: true);
+        _disposed.TrySetResult();
         _process.StandardInput.BaseStream.Dispose();
         _process.StandardOutput.Dispose();
         _process.Dispose();
     }
 
     private static bool IsStackOverflow(string? error) => error?.StartsWith("Stack overflow", StringComparison.Ordinal) == true;
+
+    /// <summary>
+    /// Starts the worker on a thread that lives as long as it does. Linux kills a worker when the thread that started
+    /// it ends, which also reaches one that is stopped and so cannot notice the server's death.
+    /// </summary>
+    private Process Start(ProcessStartInfo command)
+    {
+        var started = new TaskCompletionSource<Process>();
+        new Thread(() =>
+        {
+            try
+            {
+                started.SetResult(Process.Start(command)!);
+                _disposed.Task.Wait();
+            }
+            catch (Exception e) when (!started.Task.IsCompleted)
+            {
+                started.SetException(e);
+            }
+        }) { IsBackground = true, Name = "parser parent" }.Start();
+        return started.Task.GetAwaiter().GetResult();
+    }
 
     private async Task<(JobOutcome, byte[])> Exchange(JobRequest request, Stream file, Stream? output, CancellationToken cancellation)
     {

@@ -5,7 +5,7 @@ namespace Trading.Parsing;
 /// <summary>The Linux calls for which .NET has no API.</summary>
 internal static class LinuxNativeMethods
 {
-    public const int SetDumpable = 4, KillSignal = 9, IdlePolicy = 5;
+    public const int SetParentDeathSignal = 1, SetDumpable = 4, KillSignal = 9, IdlePolicy = 5;
 
     [DllImport("libc", EntryPoint = "getpriority")]
     public static extern int GetPriority(int which, int id);

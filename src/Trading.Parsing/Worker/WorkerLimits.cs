@@ -51,6 +51,7 @@ internal static class WorkerLimits
 
         // Disable core dumps, because a dump would write the parsed file's plaintext to disk.
         LinuxNativeMethods.Control(LinuxNativeMethods.SetDumpable, 0, 0, 0, 0);
+        LinuxNativeMethods.Control(LinuxNativeMethods.SetParentDeathSignal, LinuxNativeMethods.KillSignal, 0, 0, 0);
         _parentProcessId = LinuxNativeMethods.ParentId();
     }
 
