@@ -3,6 +3,7 @@ using System.Net;
 using Trading.Silo.Leases;
 using Trading.Silo.Storage;
 using Trading.Silo.Tests.Engines;
+using Trading.Silo.Tests.Faults;
 using Trading.Silo.Tests.Storage;
 using Trading.Web.Tests.Chaos;
 using Trading.Web.Tests.Support;
@@ -168,7 +169,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
     private SupervisedNode? FindLeader()
     {
         using var databases = new PostgresDatabases($"Host={Database.Primary.Host};Database=postgres;Username=postgres");
-        var address = LeaderInfo.ReadCurrent(databases, TimeProvider.System)?.Address;
-        return Nodes.FirstOrDefault(node => node.Url == address);
+        var lease = LeaderInfo.ReadCurrent(databases, TimeProvider.System);
+        return Nodes.FirstOrDefault(node => lease is { IsOver: false } && node.Url == lease.Address);
     }
 }

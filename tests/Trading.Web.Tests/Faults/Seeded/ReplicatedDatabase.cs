@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using Trading.Silo.Tests.Faults;
 using Trading.Silo.Tests.Storage;
 
 namespace Trading.Web.Tests.Faults.Seeded;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Trading.Silo.Clocks;
+using Trading.Silo.Tests.Faults;
 using Trading.Web.Tests.Chaos;
 using Trading.Web.Tests.Support;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
-namespace Trading.Web.Tests.Faults.Seeded;
+namespace Trading.Silo.Tests.Faults;
 
 /// <summary>A proxy on a loopback port or Unix socket that can be cut, stalled or pointed at another server.</summary>
 internal sealed class FaultyLink : IDisposable
