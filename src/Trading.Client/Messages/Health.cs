@@ -11,4 +11,10 @@ public sealed record Health(string Status)
 
     /// <summary>Whether today's and tomorrow's openings can be held: <c>good</c>, <c>strained</c> or <c>down</c>.</summary>
     public string? Openings { get; init; }
+
+    /// <summary>A code for each component whose state can have several causes, such as <c>rolled_back</c>; null if none has.</summary>
+    public ImmutableSortedDictionary<string, string>? Causes { get; init; }
+
+    /// <summary>The page of the manual that says what to do; null while every component is good.</summary>
+    public string? Help { get; init; }
 }

@@ -44,6 +44,9 @@ internal static class ClusterMembership
             }));
     }
 
+    public static bool IsActiveLeader(ClusterMember member) =>
+        member.Status == SiloStatus.Active && member.Name.StartsWith(LeaderPrefix, StringComparison.Ordinal);
+
     public static string LeaderName(long lease) => Invariant($"{LeaderPrefix}{lease}");
 
     /// <summary>

@@ -19,7 +19,7 @@ internal sealed class DiskHealthCheck(SiloOptions options) : IHealthCheck
     {
         await Probe.Run().ConfigureAwait(false);
         return NodeStatusProvider.FreeSpaceOf(options.Data) == DiskRoom.Scarce
-            ? HealthCheckResult.Degraded("The data directory is running out of space.")
+            ? HealthCheckResult.Degraded("The data directory is running out of space.").Because(HealthCause.LowSpace)
             : HealthCheckResult.Healthy();
     }
 }

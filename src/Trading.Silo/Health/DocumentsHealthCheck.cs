@@ -19,12 +19,13 @@ internal sealed class DocumentsHealthCheck(
         if (checker.Damaged.Take(1).ToArray() is [var digest])
         {
             return HealthCheckResult.Degraded(
-                $"Stored documents are missing or damaged, including {digest}. Run --repair with a backup.");
+                $"Stored documents are missing or damaged, including {digest}. Run --repair with a backup.")
+                .Because(HealthCause.Damaged);
         }
 
         var isFolder = Path.IsPathFullyQualified(options.Place);
         return isFolder && NodeStatusProvider.FreeSpaceOf(options.Place) == DiskRoom.Scarce
-            ? HealthCheckResult.Degraded($"The folder {options.Place} is running out of space.")
+            ? HealthCheckResult.Degraded($"The folder {options.Place} is running out of space.").Because(HealthCause.LowSpace)
             : HealthCheckResult.Healthy();
     }
 }

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Trading.Grains.House;
 using Trading.Silo.Clocks;
+using Trading.Silo.Journal;
 using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Health;
@@ -15,7 +16,7 @@ namespace Trading.Silo.Health;
 /// </summary>
 internal sealed partial class HealthMonitor(
     HealthCheckService checks, IOptions<HealthCheckServiceOptions> registered, JobScheduler jobs, TimeProvider time,
-    ILogger<HealthMonitor> log, ClusterHealth? cluster = null)
+    ILogger<HealthMonitor> log, ClusterHealth? cluster = null, RollbackGuard? rollback = null)
     : BackgroundService, IHealthProvider
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -33,16 +34,30 @@ internal sealed partial class HealthMonitor(
         IsUnchecked = time is JumpGuardedClock,
     };
 
-    private volatile HealthComponent[] _inOutage = [];
+    private volatile ComponentFault? _inOutage;
 
     public HealthView GetHealth()
     {
         var (last, inOutage) = (_last, _inOutage);
-        return ViewOf(last.Parts.Select(Current)) with { IsUnchecked = last.IsUnchecked };
+        var view = ViewOf(last.Parts.Select(Current));
+        var causes = view.Parts.Select(part => (part.Part, Cause: CauseOf(part))).Where(one => one.Cause is not null);
+        return view with { IsUnchecked = last.IsUnchecked, Causes = causes.ToImmutableDictionary(one => one.Part, one => one.Cause!) };
+
+        string? CauseOf(ComponentHealth part)
+        {
+            // A rollback fails every component that writes to the database.
+            if (part.State == ComponentHealthState.Down && rollback?.HasFoundLoss == true)
+            {
+                return HealthCause.RolledBack;
+            }
+
+            var stated = part.Part == inOutage?.Part ? inOutage.Cause : last.Causes.GetValueOrDefault(part.Part);
+            return stated ?? UsualCauseOf(part);
+        }
 
         ComponentHealth Current(ComponentHealth part)
         {
-            if (inOutage.Contains(part.Part))
+            if (part.Part == inOutage?.Part)
             {
                 return part with { State = ComponentHealthState.Down };
             }
@@ -52,12 +67,15 @@ internal sealed partial class HealthMonitor(
     }
 
     /// <summary>Shows the component that causes the ongoing outage as down; null if there is none.</summary>
-    internal void ReportOutage(HealthComponent? cause) => _inOutage = cause is { } part ? [part] : [];
+    internal void ReportOutage(HealthComponent? part, Exception? error = null) =>
+        _inOutage = part is { } failing ? new(failing, HealthCauses.Of(error)) : null;
 
     internal async Task Refresh(CancellationToken cancellation)
     {
         var report = await checks.CheckHealthAsync(cancellation).ConfigureAwait(false);
-        _last = ViewOf(_last.Parts.Select(before => Update(before, report.Entries[before.Part.ToString()])));
+        var causes = report.Entries.Where(one => HealthCauses.Of(one.Value) is not null)
+            .ToImmutableDictionary(one => Enum.Parse<HealthComponent>(one.Key), one => HealthCauses.Of(one.Value)!);
+        _last = ViewOf(_last.Parts.Select(before => Update(before, report.Entries[before.Part.ToString()]))) with { Causes = causes };
         await (cluster?.Share(GetHealth()) ?? Task.CompletedTask).WaitAsync(cancellation).ConfigureAwait(false);
     }
 
@@ -67,13 +85,21 @@ internal sealed partial class HealthMonitor(
     private static HealthView ViewOf(IEnumerable<ComponentHealth> components)
     {
         var parts = components.ToImmutableArray();
-        var isStoreDown = parts.Any(one => one is
-        {
-            State: ComponentHealthState.Down,
-            Part: HealthComponent.Disk or HealthComponent.Journal or HealthComponent.Documents,
-        });
-        return new HealthView(!isStoreDown, parts);
+        return new HealthView(!parts.Any(IsStoreDown), parts);
     }
+
+    private static bool IsStoreDown(ComponentHealth part) => part is
+    {
+        State: ComponentHealthState.Down,
+        Part: HealthComponent.Disk or HealthComponent.Journal or HealthComponent.Documents,
+    };
+
+    /// <summary>Returns the cause of a check that timed out or threw.</summary>
+    private static string? UsualCauseOf(ComponentHealth part) => part switch
+    {
+        { Part: HealthComponent.Cluster, State: ComponentHealthState.Down } => HealthCause.LeaderUnreachable,
+        _ => IsStoreDown(part) ? HealthCause.NotWritable : null,
+    };
 
     private ComponentHealth Update(ComponentHealth before, HealthReportEntry entry)
     {
@@ -95,9 +121,11 @@ internal sealed partial class HealthMonitor(
         return before with { State = state };
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Part} is {State}: {Cause}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Part} is {State}: {Cause} See " + HealthCause.Manual + ".")]
     private static partial void ComponentNotHealthy(ILogger log, HealthComponent part, ComponentHealthState state, string? cause);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Part} works again.")]
     private static partial void ComponentRecovered(ILogger log, HealthComponent part);
+
+    private sealed record ComponentFault(HealthComponent Part, string? Cause);
 }

@@ -23,12 +23,17 @@ public static class HealthSetup
         services.AddHealthCheck<JobsHealthCheck>(HealthComponent.Jobs);
         services.AddHealthCheck<DatabasesHealthCheck>(HealthComponent.Databases);
         services.AddHealthCheck<BackupHealthCheck>(HealthComponent.Backup);
+        if (options.Database is not null)
+        {
+            services.AddHealthCheck<JoinedNodesHealthCheck>(HealthComponent.Cluster);
+        }
     }
 
     /// <summary>Adds the checks of a node that is not the leader.</summary>
     internal static void AddJoinedHealth(this IServiceCollection services, SiloOptions options)
     {
         services.AddCommonHealth(options);
+        services.AddHealthCheck<LeaderLinkHealthCheck>(HealthComponent.Cluster);
         services.AddSingleton<JoinedDocumentsHealthCheck>();
         services.AddHealthCheck<JoinedDocumentsHealthCheck>(HealthComponent.Documents);
         services.AddOptions<HealthCheckServiceOptions>().PostConfigure<IServiceProvider>((checks, node) =>

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Trading.Grains.House;
-using Trading.Silo.Schedules;
 
 namespace Trading.Silo.Health;
 
@@ -10,11 +9,12 @@ internal sealed class JobsHealthCheck(IFailingJobs jobs) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         var failing = jobs.List();
-        var overdue = failing.Where(job => job.Queue == OverdueStepMonitor.Queue).Select(job => job.Subject).ToList();
+        var overdue = failing.Where(job => job.Queue == FailingJob.OverdueSteps).Select(job => job.Subject).ToList();
         if (overdue.Count > 0)
         {
             return Task.FromResult(
-                HealthCheckResult.Unhealthy($"Automatic steps are overdue: {string.Join(", ", overdue.Take(5))}."));
+                HealthCheckResult.Unhealthy($"Automatic steps are overdue: {string.Join(", ", overdue.Take(5))}.")
+                    .Because(HealthCause.StepOverdue));
         }
 
         var names = string.Join(", ", failing.Take(5).Select(job => $"{job.Subject} ({job.Queue})"));

@@ -20,6 +20,8 @@ internal sealed partial class RollbackGuard(SiloOptions options, IDatabases data
     /// <summary>The position of the last event that is known to have been committed.</summary>
     public long Position => _mark.Journal.Position;
 
+    public bool HasFoundLoss => Volatile.Read(ref _loss) is not null;
+
     /// <summary>Checks the database at startup, and guards the journal and all new connections from then on.</summary>
     /// <exception cref="InvalidDataException">The database has lost history.</exception>
     public void Attach(SqlJournal journal)
@@ -130,7 +132,7 @@ internal sealed partial class RollbackGuard(SiloOptions options, IDatabases data
         + "This node writes nothing to it. Stop all nodes. If a complete database survives, start them with that one. "
         + "Otherwise accept the loss: run --backup with this node's settings, then --restore into an empty data "
         + $"directory and database with --Log:Origin={options.Log.Origin}/2, and give every other node a new data "
-        + "directory. See docs/operations/backup.md#a-database-that-was-rolled-back.";
+        + "directory. See docs/operations/recovery.md#restore.";
 
     [LoggerMessage(Level = LogLevel.Critical, Message = "{Advice}")]
     private static partial void HistoryLost(ILogger log, string advice);

@@ -1,7 +1,12 @@
 using Microsoft.Extensions.Hosting;
+using Trading.Grains.Evaluations;
+using Trading.Grains.House;
 using Trading.Grains.Journal;
+using Trading.Grains.Openings;
+using Trading.Grains.Outages;
 using Trading.Grains.Schedules;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Silo.Outages;
 
 namespace Trading.Silo.Schedules;
@@ -12,11 +17,15 @@ namespace Trading.Silo.Schedules;
 /// </summary>
 internal sealed class OverdueStepMonitor(
     IConsistentQuery<RunningProcedureIndex> procedures, IJournal journal, GrainOutageNotifier grains,
-    ITimerScheduler timers, AvailabilityMonitor availability, TimeProvider time, JobScheduler jobs) : BackgroundService
+    ITimerScheduler timers, AvailabilityMonitor availability, TimeProvider time, JobScheduler jobs,
+    IBidOpeningService openings, IScoreSheetService sheets) : BackgroundService
 {
-    public const string Queue = "overdue-steps";
+    public const string Queue = FailingJob.OverdueSteps;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long a large lot may take to decrypt, and a committee's sheets to be revealed.</summary>
+    private static readonly TimeSpan DecryptionTime = TimeSpan.FromMinutes(15), RevealTime = TimeSpan.FromMinutes(1);
 
     /// <summary>The last result for each procedure, so that the grain of an idle one is not activated.</summary>
     private readonly Dictionary<string, NextStep> _known = [];
@@ -62,8 +71,10 @@ internal sealed class OverdueStepMonitor(
             return;
         }
 
-        var due = await grains.Find(stream)!.AsReference<IAutomaticStepsGrain>().NextStepDue().WaitAsync(cancellation);
-        _known[stream] = new NextStep(version, due, IsOverdue: due <= now);
+        var (grain, seen) = (grains.Find(stream)!, before?.Version == version ? before.Seen : now);
+        var timed = await grain.AsReference<IAutomaticStepsGrain>().NextStepDue().WaitAsync(cancellation);
+        var due = new[] { timed, seen + await TimeForKeyedStep(grain).WaitAsync(cancellation) }.Min();
+        _known[stream] = new NextStep(version, seen, due, IsOverdue: due <= now);
         if (!(due <= now))
         {
             return;
@@ -79,5 +90,20 @@ internal sealed class OverdueStepMonitor(
         }
     }
 
-    private sealed record NextStep(long Version, DateTimeOffset? Due, bool IsOverdue);
+    /// <summary>Returns the time allowed for a step that waits only for the server. A lost key waits for its holders.</summary>
+    private async Task<TimeSpan?> TimeForKeyedStep(ITimedGrain grain)
+    {
+        if (grain is not ITenderGrain)
+        {
+            return null;
+        }
+
+        var tender = new TenderId(grain.GetPrimaryKeyString());
+        return (await grain.AsReference<IKeyedStepsGrain>().AwaitedKeyedSteps())
+            .Where(step => step.RevealsSheets ? sheets.HasKey(tender, step.Lot) : openings.HasKey(tender, step.Lot))
+            .Min(step => (TimeSpan?)(step.RevealsSheets ? RevealTime : DecryptionTime));
+    }
+
+    /// <param name="Seen">When this version was first examined.</param>
+    private sealed record NextStep(long Version, DateTimeOffset Seen, DateTimeOffset? Due, bool IsOverdue);
 }

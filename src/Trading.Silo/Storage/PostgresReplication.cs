@@ -1,4 +1,6 @@
 using System.Data.Common;
+using Trading.Grains.House;
+using Trading.Silo.Health;
 
 namespace Trading.Silo.Storage;
 
@@ -7,8 +9,7 @@ internal static class PostgresReplication
 {
     public const string Manual = "See docs/operations/failover.md#database-replication.";
 
-    private const string Disconnected =
-        $"PostgreSQL's synchronous replica is not connected, so commits wait for it. {Manual}";
+    private const string Disconnected = "PostgreSQL's synchronous replica is not connected, so commits wait for it.";
 
     /// <summary>
     /// A slot reveals a replica that is disconnected. Only a member of <c>pg_read_all_stats</c> sees
@@ -30,7 +31,7 @@ internal static class PostgresReplication
     {
         if (database is PostgresDatabase && await database.ReadAsync(FindRisk).ConfigureAwait(false) is Disconnected)
         {
-            throw new IOException(Disconnected);
+            throw new IOException(Disconnected).Because(HealthCause.ReplicaDisconnected);
         }
     }
 
@@ -45,7 +46,7 @@ internal static class PostgresReplication
         }
 
         return hasReplica && !isRequired
-            ? $"PostgreSQL's replica is not synchronous, so promoting it may lose acknowledged bids. {Manual}"
+            ? "PostgreSQL's replica is not synchronous, so promoting it may lose acknowledged bids."
             : null;
     }
 }

@@ -37,6 +37,9 @@ public sealed class ClusterHealthTests : IDisposable
         Assert.Equal("standby", report.Node);
         Assert.Contains(new ComponentHealth(HealthComponent.Disk, ComponentHealthState.Down), report.Parts);
         Assert.Contains(new ComponentHealth(HealthComponent.Documents, ComponentHealthState.Good), report.Parts);
+        var health = _leader.Services.GetRequiredService<HealthMonitor>();
+        await health.Refresh(default);
+        Assert.Equal(HealthCause.NodeCannotStore, health.GetHealth().Causes[HealthComponent.Cluster]);
     }
 
     [StoreFact]

@@ -27,6 +27,7 @@ public sealed class HealthMonitorTests : IDisposable
         Directory.CreateDirectory(_folder.File("health.tmp"));
         Assert.Equal([HealthComponent.Disk], await FailedComponents(host));
         Assert.False(MonitorOf(host).GetHealth().IsServing);
+        Assert.Equal(HealthCause.NotWritable, MonitorOf(host).GetHealth().Causes[HealthComponent.Disk]);
 
         Directory.Delete(_folder.File("health.tmp"));
         Assert.Equal([], await FailedComponents(host));

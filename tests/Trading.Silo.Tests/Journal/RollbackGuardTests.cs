@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Trading.Grains.House;
 using Trading.Grains.Journal;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
@@ -56,6 +57,9 @@ public abstract class RollbackGuardTests : IDisposable
         await AssertRolledBack(() => Append(node));
         await AssertRolledBack(() => Publish(node));
         await AssertRolledBack(() => HealthOf(node));
+        var health = node.Services.GetRequiredService<HealthMonitor>();
+        await health.Refresh(default);
+        Assert.Equal(HealthCause.RolledBack, health.GetHealth().Causes[HealthComponent.Journal]);
     }
 
     [StoreFact]

@@ -17,13 +17,13 @@ public sealed class DatabaseReplicationTests
         using var replica = Replicate(primary);
         await using var host = await StartCentre(primary, replica);
 
-        await WaitForHealth(host, HealthStatus.Degraded, "not synchronous");
+        await WaitForHealth(host, HealthStatus.Degraded, HealthCause.ReplicaAsynchronous);
         SetSynchronousReplica(primary, "replica1");
         await WaitForHealth(host, HealthStatus.Healthy);
         replica.Kill();
-        await WaitForHealth(host, HealthStatus.Unhealthy, "not connected");
+        await WaitForHealth(host, HealthStatus.Unhealthy, HealthCause.ReplicaDisconnected);
         SetSynchronousReplica(primary, "");
-        await WaitForHealth(host, HealthStatus.Degraded, "not synchronous");
+        await WaitForHealth(host, HealthStatus.Degraded, HealthCause.ReplicaAsynchronous);
     }
 
     [PostgresFact]
@@ -72,12 +72,13 @@ public sealed class DatabaseReplicationTests
         "--database",
         $"Host={primary.Host},{replica.Host};Target Session Attributes=primary;Database=trading;Username=trading");
 
-    private static Task<HealthReport> WaitForHealth(CentreHost host, HealthStatus status, string text = "") =>
-        Eventually.WaitFor($"the journal is {status} {text}", async () =>
+    private static Task<HealthReport> WaitForHealth(CentreHost host, HealthStatus status, string? cause = null) =>
+        Eventually.WaitFor($"the journal is {status} {cause}", async () =>
         {
             var report = await host.App.Services.GetRequiredService<HealthCheckService>()
                 .CheckHealthAsync(check => check.Name == nameof(HealthComponent.Journal));
-            var description = report.Entries.Values.Single().Description ?? "";
-            return report.Status == status && description.Contains(text, StringComparison.Ordinal) ? report : null;
+            var entry = report.Entries.Values.Single();
+            var named = entry.Data.GetValueOrDefault("cause") ?? entry.Exception?.Data["cause"];
+            return report.Status == status && Equals(named, cause) ? report : null;
         });
 }

@@ -120,6 +120,8 @@ public sealed class JoinedNodeTests
                 ? await response.Content.ReadAsStringAsync() : null;
         });
         Assert.Contains("\"disk\":\"down\"", report, StringComparison.Ordinal);
+        Assert.Contains("\"disk\":\"not_writable\"", report, StringComparison.Ordinal);
+        Assert.Contains("docs/operations/recovery.md", report, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -17,4 +17,8 @@ public interface IFailingJobs
 /// <param name="Subject">The tender, or the auction, account or other item that the job is for.</param>
 /// <param name="Attempts">The number of consecutive failures.</param>
 /// <param name="RetryInSeconds">The time until the next automatic attempt.</param>
-public sealed record FailingJob(string Queue, string Subject, int Attempts, int RetryInSeconds);
+public sealed record FailingJob(string Queue, string Subject, int Attempts, int RetryInSeconds)
+{
+    /// <summary>The queue of automatic steps that stay overdue. Their subject is the procedure's stream.</summary>
+    public const string OverdueSteps = "overdue-steps";
+}

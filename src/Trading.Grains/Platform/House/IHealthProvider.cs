@@ -26,6 +26,10 @@ public sealed record HealthView(bool IsServing, ImmutableArray<ComponentHealth> 
 
     /// <summary>Whether the first check since startup has yet to run.</summary>
     public bool IsUnchecked { get; init; }
+
+    /// <summary>The <see cref="HealthCause"/> of each component that has one.</summary>
+    public ImmutableDictionary<HealthComponent, string> Causes { get; init; } =
+        ImmutableDictionary<HealthComponent, string>.Empty;
 }
 
 public sealed record ComponentHealth(HealthComponent Part, ComponentHealthState State);
@@ -74,6 +78,9 @@ public enum HealthComponent
 
     /// <summary>Checks that the centre's key or hardware security module can sign.</summary>
     Signing,
+
+    /// <summary>A joined node reaches the leader's cluster port. On the leader: every joined node can work.</summary>
+    Cluster,
 }
 
 /// <summary>The health of a component.</summary>

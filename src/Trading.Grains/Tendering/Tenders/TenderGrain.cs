@@ -11,7 +11,7 @@ namespace Trading.Grains.Tenders;
 /// <summary>The grain of one tender. <see cref="TenderRules"/> decides its commands.</summary>
 public sealed class TenderGrain(GrainServices services)
     : DecidingGrain<Tender, TenderCommand, TenderEvent, TenderRules>(services, Kind), ITenderGrain, IPendingTasksGrain,
-        IAutomaticStepsGrain
+        IAutomaticStepsGrain, IKeyedStepsGrain
 {
     /// <summary>The journal stream kind for tenders.</summary>
     public const string Kind = "tender";
@@ -43,6 +43,9 @@ public sealed class TenderGrain(GrainServices services)
 
     Task<DateTimeOffset?> IAutomaticStepsGrain.NextStepDue() =>
         Task.FromResult(EarliestDue(AutomaticTenderSteps.Of(State)));
+
+    Task<ImmutableArray<KeyedStep>> IKeyedStepsGrain.AwaitedKeyedSteps() =>
+        Task.FromResult(AutomaticTenderSteps.KeyedOf(Current, Services.Time.GetUtcNow()));
 
     public Task<bool> HasDeadlineBetween(DateTimeOffset since, DateTimeOffset until) =>
         Task.FromResult(TenderOutages.Deadlines(State).Any(at => at > since && at <= until));

@@ -32,6 +32,8 @@ internal sealed class SystemModel(
     /// <summary>The components that are failing or degraded.</summary>
     public ImmutableArray<ComponentHealth> Troubles { get; private set; } = [];
 
+    public ImmutableDictionary<HealthComponent, string> Causes => health.GetHealth().Causes;
+
     public ImmutableArray<FailingJob> FailingJobs { get; } = jobs.List();
 
     public Checkpoint Checkpoint { get; private set; } = null!;
@@ -72,6 +74,7 @@ internal sealed class SystemModel(
         HealthComponent.Certificates => "中心证书有效期",
         HealthComponent.Custodians => "保管人证书有效期",
         HealthComponent.Signing => "中心签名",
+        HealthComponent.Cluster => "集群节点",
         _ => "读模型",
     };
 

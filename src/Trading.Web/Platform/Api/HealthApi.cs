@@ -13,8 +13,16 @@ internal sealed class HealthApi(IHealthProvider monitor) : IApiService
     {
         var parts = health.Parts.ToImmutableSortedDictionary(
             part => SharedTelemetry.NameOf(part.Part), part => $"{part.State}".ToLowerInvariant(), StringComparer.Ordinal);
+        var causes = health.Causes.ToImmutableSortedDictionary(
+            cause => SharedTelemetry.NameOf(cause.Key), cause => cause.Value, StringComparer.Ordinal);
         return ApiResults.Json(
-            new Health(health.IsServing ? "serving" : "unavailable") { Parts = parts, Openings = $"{health.Openings}".ToLowerInvariant() },
+            new Health(health.IsServing ? "serving" : "unavailable")
+            {
+                Parts = parts,
+                Openings = $"{health.Openings}".ToLowerInvariant(),
+                Causes = causes.IsEmpty ? null : causes,
+                Help = health.Parts.All(part => part.State == ComponentHealthState.Good) ? null : HealthCause.Manual,
+            },
             health.IsServing ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
     }
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Frameworks;
 using Trading.Grains.House;
 using Trading.Grains.Journal;
@@ -75,6 +76,7 @@ public sealed class OverdueStepTests : IAsyncLifetime
         var result = await check.CheckHealthAsync(new());
         Assert.Equal(HealthStatus.Unhealthy, result.Status);
         Assert.Contains(TenderTimedPhases.Stream.Value, result.Description, StringComparison.Ordinal);
+        Assert.Equal(HealthCause.StepOverdue, Assert.Single(result.Data).Value);
     }
 
     [Fact]
@@ -91,6 +93,21 @@ public sealed class OverdueStepTests : IAsyncLifetime
 
         Assert.Null(kept.Refusal);
         Assert.Single(await _node.Reconcile(rounds: 4));
+    }
+
+    [Fact]
+    public void Decrypting_and_revealing_wait_for_the_server_only_once_everybody_has_acted()
+    {
+        var shut = TenderStageFixture.AfterWindowClosed();
+        var one = shut.When(TenderStageFixture.CustodianActor(1), TenderStageFixture.ReleaseShares(shut, 1));
+        var both = one.When(TenderStageFixture.CustodianActor(2), TenderStageFixture.ReleaseShares(one, 2));
+        var scoring = CommitteeFixture.Completed.Acts.First(step => step.Act.Command is CommitSheet).Before;
+        var sealedSheets = CommitteeFixture.Completed.Acts.First(step => step.Act.Command is RevealSheets).Before;
+
+        Assert.Equal(
+            [null, false, null, true, null],
+            new[] { one.State, both.State, scoring, sealedSheets, CommitteeFixture.Completed.State }
+                .Select(state => AutomaticTenderSteps.KeyedOf(state, shut.Now).SingleOrDefault()?.RevealsSheets));
     }
 
     [Fact]

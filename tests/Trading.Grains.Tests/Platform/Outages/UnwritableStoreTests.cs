@@ -103,5 +103,6 @@ public sealed class UnwritableStoreTests : IAsyncLifetime
         var health = _node.Get<IHealthProvider>().GetHealth();
         Assert.False(health.IsServing);
         Assert.Equal([part], health.Parts.Where(one => one.State == ComponentHealthState.Down).Select(one => one.Part));
+        Assert.Equal(HealthCause.NotWritable, health.Causes[part]);
     }
 }
