@@ -207,6 +207,9 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>An answer upholds only objections that it answers, whatever else its list of numbers contains.</summary>
     public bool ChecksEveryUpheldNumber => revision >= 13;
 
+    /// <summary>A lost period that the supervisor rejected excuses no bidder for leaving its bid sealed.</summary>
+    public bool RejectedLossExcusesNobody => revision >= 13;
+
     /// <summary>Only a direct selection names its agency in advance.</summary>
     public bool RefusesChoiceOutsideDirectSelection => revision >= 13;
 

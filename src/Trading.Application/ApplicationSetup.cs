@@ -12,6 +12,7 @@ using Trading.Application.Onsite.Seats;
 using Trading.Application.Parties;
 using Trading.Application.Pipeline;
 using Trading.Application.Platform;
+using Trading.Application.Platform.Outages;
 using Trading.Application.Tendering.Drafts;
 using Trading.Application.Tendering.Evaluations;
 using Trading.Application.Tendering.Notices;
@@ -51,6 +52,8 @@ public static class ApplicationSetup
             .AddSingleton<BuyerPaymentDueQuery>()
             .AddSingleton<NoticeSigner>()
             .AddSingleton<OfferRateLimiter>()
+            .AddSingleton<LostActService>()
+            .AddSingleton<SupervisedProcedureQuery>()
             .AddSingleton<OfferSubmissionService>()
             .AddSingleton<PendingCommandRunner>()
             .AddSingleton<UserDirectory>()

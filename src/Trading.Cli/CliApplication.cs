@@ -86,6 +86,7 @@ internal static class CliApplication
             new GrantRoleCommand(host),
             new SubmitCommand(host),
             new WithdrawCommand(host),
+            new PresentReceiptCommand(host),
             new ContractCommand(host),
             new ComplaintCommand(host),
             new ReleaseBidCommand(host),

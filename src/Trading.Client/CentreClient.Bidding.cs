@@ -1,4 +1,5 @@
 using Trading.Client.Messages;
+using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Proofs.Certificates;
@@ -112,6 +113,19 @@ public sealed partial class CentreClient
         var command = new WithdrawBid(lot, statement, Identity.Certificate.ToPem()) { Receipt = new(lost.Note.ToString()) };
         return Execute(tender, command, id: null, cancellation);
     }
+
+    /// <summary>
+    /// Presents a receipt of any kind whose act the centre has lost. That pauses its procedure, gives the supervisor a
+    /// task, and restores an auction's offer.
+    /// </summary>
+    /// <exception cref="CentreRefusedException">The centre did not sign the receipt, or has its act.</exception>
+    public Task<ActAnswer> PresentReceipt(IReceipt receipt, CancellationToken cancellation = default) =>
+        PostCommand("api/outages/acts/present_receipt", new PresentReceiptRequest(receipt.ToText()), null, cancellation);
+
+    /// <summary>Sends a command about an outage or a loss unchanged.</summary>
+    /// <exception cref="CentreRefusedException">The server refused the command.</exception>
+    public Task<ActAnswer> Execute(OutageCommand command, CommandId? id = null, CancellationToken cancellation = default) =>
+        PostCommand($"api/outages/acts/{GrainJson.NameOf(command.GetType())}", command, id, cancellation);
 
     private SubmitBidRequest RequestOf(LotId lot, SignedText statement, IReadOnlyList<Certificate> encryption) =>
         new(lot, statement, Identity.Certificate.ToPem(), [.. encryption.Select(c => c.ToPem())]);

@@ -239,6 +239,7 @@ internal sealed class AuctionInbox(
             Role.Finance => OfFinance(),
             Role.Supervisor when Room.Stop?.Authority == Actor.Party =>
                 [Item("lift_auction_stop", "解除竞价暂停") with { Or = ["terminate_auction"], Detail = Room.Paused, Due = Room.Pause?.Due }],
+            Role.Organisation when ProvenLossRules.AwaitsSupervisor(Room.Pause, Room.At) => [],
             Role.Organisation or Role.Supervisor when Room is { Stage: AuctionStage.Paused, Until: null, Stop: null } =>
                 [Item("resume_auction", "恢复竞价") with { Or = ["terminate_auction"], Detail = Room.Paused, Due = Room.Pause?.Due }],
             _ => [],

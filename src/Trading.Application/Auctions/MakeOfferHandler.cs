@@ -16,5 +16,5 @@ internal sealed class MakeOfferHandler(OfferSubmissionService offers) : ICommand
         offers.Decide(context, command, send);
 
     public Task<string?> SignReceipt(CommandContext context, MakeOffer request, CommandOutcome answer) =>
-        offers.SignReceipt(context, request.Statement.Sm3(), answer);
+        offers.SignReceipt(context, request.Statement.Sm3(), answer, request.Statement.Text);
 }

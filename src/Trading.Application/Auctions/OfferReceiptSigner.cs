@@ -1,3 +1,4 @@
+using Trading.Grains.Auctions;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 
@@ -16,7 +17,8 @@ public sealed class OfferReceiptSigner(ISm2PrivateKey centreKey)
     /// <summary>
     /// Adds a receipt to the current batch, waits until the batch is signed, and returns the signed receipt as text.
     /// </summary>
-    public async Task<string> Issue(OfferReceiptRecord record)
+    /// <param name="offer">The text of an accepted open offer, which the receipt then carries.</param>
+    public async Task<string> Issue(OfferReceiptRecord record, string? offer = null)
     {
         Batch batch;
         int index;
@@ -30,7 +32,8 @@ public sealed class OfferReceiptSigner(ISm2PrivateKey centreKey)
             }
         }
 
-        return (await batch.Signed.Task)[index].ToText();
+        var receipt = (await batch.Signed.Task)[index];
+        return (offer is null ? receipt : OfferReceipts.Attach(receipt, offer)).ToText();
     }
 
     private async Task Sign(Batch batch, Task previous)

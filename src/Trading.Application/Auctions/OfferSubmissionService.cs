@@ -43,10 +43,14 @@ internal sealed class OfferSubmissionService(
 
     /// <summary>Signs the receipt for an offer, whether it was accepted or refused.</summary>
     /// <param name="offer">The digest of the signed statement or the sealed file.</param>
-    public async Task<string?> SignReceipt(CommandContext context, Digest offer, CommandOutcome outcome) =>
-        await receipts.Issue(new OfferReceiptRecord(
+    /// <param name="text">The text of an open offer.</param>
+    public async Task<string?> SignReceipt(CommandContext context, Digest offer, CommandOutcome outcome, string? text = null)
+    {
+        var record = new OfferReceiptRecord(
             context.Key, context.Id.Value, offer, outcome.IsAccepted ? outcome.Events[0].RecordedAt : context.ReceivedAt,
-            outcome.Refusal?.Code ?? OfferReceiptRecord.Accepted, outcome.IsAccepted ? outcome.Events[0].Digest : null));
+            outcome.Refusal?.Code ?? OfferReceiptRecord.Accepted, outcome.IsAccepted ? outcome.Events[0].Digest : null);
+        return await receipts.Issue(record, outcome.IsAccepted ? text : null);
+    }
 
     /// <summary>
     /// Updates the bidder's application to its currently valid certificate, so that an offer is not refused after a

@@ -25,6 +25,9 @@ public interface ICentreKeys
     /// <summary>The replacements that lead from the centre's earlier signing keys to the current one.</summary>
     ImmutableArray<SucceededKey> Successors => [];
 
+    /// <summary>The current and earlier signing certificates, under any of which a receipt may have been signed.</summary>
+    ImmutableArray<Certificate> SigningHistory => [SigningCertificate];
+
     bool AllowTestOnly { get; }
 
     Trust Trust { get; }

@@ -61,7 +61,7 @@ internal sealed class ServerConnector(CliEnvironment host)
 
     /// <summary>Returns an authenticated client, using the saved token or a new login.</summary>
     public async Task<CentreClient> OpenAsync(
-        ParseResult arguments, ClientIdentity identity, Role role, CancellationToken cancellation)
+        ParseResult arguments, ClientIdentity identity, Role? role, CancellationToken cancellation)
     {
         var (client, address) = await CreateClientAsync(arguments, cancellation);
         try

@@ -28,6 +28,10 @@ public sealed record StepUp(SignedText Statement, string Certificate);
 /// </param>
 public sealed record ActAnswer(ImmutableArray<RecordedAct> Events, ImmutableArray<string> Receipts);
 
+/// <summary>A receipt whose act the centre may have lost.</summary>
+/// <param name="Receipt">One receipt of any kind, of up to 16,000 characters.</param>
+public sealed record PresentReceiptRequest(string Receipt);
+
 /// <summary>
 /// A key custodian's request for an encrypted test message, to check that its key can decrypt. The request has no
 /// fields, because the server takes the custodian's key from the tender's opening policy.

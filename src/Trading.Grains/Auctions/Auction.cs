@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Trading.Grains.Law;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
+using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 
 namespace Trading.Grains.Auctions;
@@ -77,6 +78,9 @@ public sealed record Auction(AuctionId Id)
     public OfferVoidProposed? VoidProposal { get; init; }
 
     public ImmutableArray<OfferVoided> Voids { get; init; } = [];
+
+    /// <summary>The digests of the lost events whose offers were restored from their receipts.</summary>
+    public ImmutableArray<Digest> RestoredOffers { get; init; } = [];
 
     /// <summary>
     /// The result of reviewing the winner's qualification after the bidding; null if no review is recorded.

@@ -17,6 +17,8 @@ public sealed record AuctionBidder(int Number, Actor By, Certificate? Certificat
     /// <summary>Maximum documents per application.</summary>
     public const int MaxPapers = 20;
 
+    public DateTimeOffset AppliedAt { get; init; }
+
     /// <summary>The bidder's previous signing certificates.</summary>
     public ImmutableArray<Certificate> Before { get; init; } = [];
 

@@ -81,6 +81,10 @@ public sealed class AuctionGrain(GrainServices services)
             {
                 top = new AcceptedOffer(top, offer);
             }
+            else if (recorded is OfferRestored { Leads: true } restored)
+            {
+                top = new AcceptedOffer(top, restored.AsAccepted());
+            }
             else if (recorded is OfferVoided voided)
             {
                 (top, voids) = (top!.Down().FirstOrDefault(one => one.Height < voided.Height), voids - 1);

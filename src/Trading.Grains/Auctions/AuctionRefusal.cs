@@ -307,6 +307,16 @@ public static class AuctionRefusal
         "Enter the reason or explanation for this action as one line of 1 to 500 characters.",
         "须写明内容（一行，1 至 500 字）。",
         advice: Next.CorrectEntries, releasedStatus: 409);
+    public static readonly Refusal AuctionLossUnconfirmed = Declare.Conflict(
+        "A receipt has shown that some of this auction's records were lost. The supervisor must confirm that and "
+        + "announce the resumption. If the supervisor has not done so within four working hours, the host can.",
+        "回执证明本次竞价的部分记录丢失，须由监督部门确认并通知恢复；四个工作小时之后仍未办理的，组织方可以恢复。",
+        advice: Next.ReloadAuctionRoom);
+    public static readonly Refusal OfferNotRestorable = Declare.Conflict(
+        "This offer cannot be restored. Its receipt must contain the offer, its bidder must be admitted under the "
+        + "original application, and the auction must have no result yet.",
+        "该报价不能恢复：回执须载有报价，竞买人须凭原报名取得资格，竞价须尚无结果。",
+        advice: Next.ReloadAuctionRoom);
     public static readonly Refusal OfferNotVoidable = Declare.Conflict(
         "This offer cannot be voided. If the auction's rules allow voiding, it applies only to the last 20 offers, "
         + "during a pause with no announced end, and before any lottery or sealed final offers.",

@@ -103,7 +103,7 @@ public sealed class AuctionRules : IDecider<Auction, AuctionCommand, AuctionEven
             return AuctionRefusal.AuctionStageOther.With("stage", stage);
         }
 
-        return null;
+        return ProvenLossRules.Check(state, act);
     }
 
     /// <summary>The stages with a short countdown, in which bidders have minutes rather than days to act.</summary>

@@ -29,7 +29,7 @@ public sealed record AuctionStop(AuctionStopped Ordered, DateTimeOffset? HeldFro
     /// <summary>Refuses commands during the suspension, except for a few that change no price or time.</summary>
     internal Refusal? Check(CommandEnvelope<AuctionCommand> act) =>
         act.Command is LiftAuctionStop or TellRoom or PresentCertificate or CountersignEnd or AnswerAuctionHearing
-                or NoteInterruption { Outage.IsRestore: true }
+                or NoteInterruption { Outage.IsRestore: true } or RestoreOffer
             || (act.Command is TerminateAuction && act.Actor.Role == Role.Supervisor && act.Actor.Party == Ordered.By.Party) ? null
         : AuctionRefusal.AuctionIsStopped.With("notice", Ordered.Notice).With("ordered", UtcText.Of(Ordered.At));
 }

@@ -61,6 +61,11 @@ public static class ArchiveReceiptMatcher
                 + "and the action was later restored or superseded"
             : DescribeMatch(receipt);
 
+    internal static bool IsSignedByCentre(PublishedRecord record, IReceipt receipt) => record.Certificates.Values
+        .Select(key => key[0])
+        .Where(c => c.CreditCode is { } code && code == record.Centre && c.Usage.HasFlag(CertificateUsage.Sign))
+        .Any(c => receipt.Check(c.PublicKey) is null);
+
     private static string? Compare(PublishedRecord record, IReceipt receipt)
     {
         if (StreamOf(receipt) != record.Stream)
@@ -68,9 +73,7 @@ public static class ArchiveReceiptMatcher
             return $"the receipt is for {FormatStreamName(StreamOf(receipt))}, but the archive is for {FormatStreamName(record.Stream)}";
         }
 
-        var signers = record.Certificates.Values.Select(key => key[0])
-            .Where(c => c.CreditCode is { } code && code == record.Centre && c.Usage.HasFlag(CertificateUsage.Sign));
-        if (!signers.Any(c => receipt.Check(c.PublicKey) is null))
+        if (!IsSignedByCentre(record, receipt))
         {
             return "the receipt was not signed by the centre that issued this archive";
         }
@@ -102,7 +105,7 @@ public static class ArchiveReceiptMatcher
         var events = record.Said.Select(act => act.Event).ToList();
         var isRestored = events.OfType<IRestorable>().Any(one =>
             one.Receipt?.Read() is SignedReceipt presented && presented.Note.Text == (receipt as SignedReceipt)?.Note.Text);
-        if (isRestored)
+        if (isRestored || events.OfType<OfferRestored>().Any(one => one.Event == receipt.Event))
         {
             return null;
         }
@@ -112,7 +115,7 @@ public static class ArchiveReceiptMatcher
         var latest = record is TenderArchive archive && receipt is Receipt { Record: var bid }
             ? archive.Tender.Lots.GetValueOrDefault(new LotId(bid.Lot))?.Bids.GetValueOrDefault(new PartyId(bid.Bidder)) : null;
         var isSuperseded = (latest?.WithdrawnAt ?? latest?.ReceivedAt) > receipt.Received;
-        if (isLost && isSuperseded)
+        if (isLost && (isSuperseded || IsOutbid(record, receipt)))
         {
             return null;
         }
@@ -120,6 +123,12 @@ public static class ArchiveReceiptMatcher
         return $"the receipt's event {receipt.Event} is missing from the archive"
             + (isLost ? ": it was lost in a database restore, and the archive does not show it as restored" : "");
     }
+
+    private static bool IsOutbid(PublishedRecord record, IReceipt receipt) =>
+        record is AuctionArchive { Auction: { Top: { } top, Terms: { } terms } }
+        && receipt is OfferReceipt lost && OfferReceipts.OfferOf(lost) is { } offer
+        && OfferReceipts.Compare(offer, top, terms.IsReverse) is var order
+        && (order < 0 || (order == 0 && offer.Number == top.Number));
 
     private static string? CheckSalt(ArchivedEvent found, Digest leafSalt) => found.LeafSalt == leafSalt
         ? null

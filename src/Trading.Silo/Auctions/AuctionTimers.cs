@@ -24,7 +24,7 @@ internal sealed class AuctionTimers(LiveAuctionRegistry rooms, AuctionStepRunner
     [
         typeof(AuctionAnnounced), typeof(AuctionResumed), typeof(AuctionStopLifted), typeof(ServiceInterrupted),
         typeof(LotDrawn), typeof(PricesReleased), typeof(PricesOpened), typeof(AssetSold), typeof(AssetUnsold),
-        typeof(AuctionTerminated), typeof(AuctionAmended),
+        typeof(AuctionTerminated), typeof(AuctionAmended), typeof(OfferRestored),
     ];
 
     public IEnumerable<PlannedTimer> Of(RecordedEvent @event)

@@ -223,7 +223,7 @@ internal sealed partial class AvailabilityMonitor : BackgroundService, IHostedLi
             Unavailable(_log, cause, error.Message);
         }
 
-        _health.ReportOutage(HasOngoingOutage ? _tested : null);
+        _health.ReportOutage(HasOngoingOutage ? _tested : null, error);
         if (_time is JumpGuardedClock && current.Register.Ongoing is null && Now - current.VerifiedAt >= ShortestOutage)
         {
             // Try to record the outage's start in the journal. A failure is harmless: the time at which the platform

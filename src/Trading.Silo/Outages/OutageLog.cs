@@ -9,8 +9,11 @@ namespace Trading.Silo.Outages;
 /// <summary>Reads and writes the stream of outages for the platform.</summary>
 internal sealed class OutageLog(SqlJournal journal, IGrainFactory grains, ICommandSequencer sequencer)
 {
-    private OutageRegister _register = new();
+    private volatile OutageRegister _register = new();
     private long _version;
+
+    /// <summary>The register as last read.</summary>
+    public OutageRegister Last => _register;
 
     /// <summary>The journal position of the latest outage read that records a restore; 0 if there is none.</summary>
     public long LastRestorePosition { get; private set; }

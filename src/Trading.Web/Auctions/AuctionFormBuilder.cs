@@ -250,7 +250,10 @@ internal sealed class AuctionFormBuilder(
         }
         else if (room.Pause is not null)
         {
-            yield return forms.ResumptionAfterOutage();
+            if (actor.Role == Role.Supervisor || !ProvenLossRules.AwaitsSupervisor(room.Pause, room.At))
+            {
+                yield return forms.ResumptionAfterOutage();
+            }
         }
         else if (room.Stage == AuctionStage.Paused)
         {

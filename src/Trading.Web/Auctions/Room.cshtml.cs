@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Application.Auctions;
@@ -141,6 +142,20 @@ internal sealed class AuctionRoomModel(
 
     /// <summary>Whether an offer matches the previous price, which only a right of first refusal (优先购买权) allows.</summary>
     public static bool IsMatch(AcceptedOffer offer) => offer.Quantity is null && offer.Below?.Price == offer.Price;
+
+    /// <summary>Returns the leading offer's receipt to a logged-in user.</summary>
+    public async Task<IActionResult> OnGetReceiptAsync(
+        string auction, [FromServices] LeadingOfferReceiptQuery receipts, CancellationToken cancellation)
+    {
+        if (await visitors.Find() is null || AuctionRoutes.Find(auctions, auction)?.Shown.Room is not { } room
+            || await receipts.Of(room, cancellation) is not { } receipt)
+        {
+            return NotFound();
+        }
+
+        var name = string.Create(CultureInfo.InvariantCulture, $"{room.Id}-{room.Height}.receipt.txt");
+        return File(Encoding.UTF8.GetBytes(receipt), "text/plain; charset=utf-8", name);
+    }
 
     public async Task<IActionResult> OnGetAsync(string auction, string? part, string? mode, long? below, CancellationToken cancellation)
     {

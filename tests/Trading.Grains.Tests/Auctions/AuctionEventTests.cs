@@ -72,6 +72,10 @@ public sealed class AuctionEventTests
         yield return timed.AssertSingleEvent(BySystem(new NoteInterruption(at), at.AddMinutes(1)));
         yield return timed.AssertSingleEvent(ByHost(new TellRoom("请各竞买人注意时间"), at));
         yield return new LotteryMoved(new SecretRevealed(1, Digest.OfUtf8("secret"), Recovered: false) { At = at, By = Actor.Platform }) { At = at, By = Actor.Platform };
+        yield return new OfferRestored(1, Sale.Ladder.Start, null, Noon, Digest.OfUtf8("lost"), Leads: true, "offer-receipt/1 SM\n")
+        {
+            At = at, By = Actor.Platform, Moments = Moments, GoingOn = [2],
+        };
         yield return new LotDrawn(Digest.OfUtf8("seed"), 2) { At = at, By = Actor.Platform };
         yield return timed.AssertSingleEvent(BySystem(new CloseAuction(), Moments.End));
         foreach (var e in SealedPriceFixture.Open(SealedPriceFixture.Reserved(Sale.Ladder.Start), Moments.Bidding).Events

@@ -44,7 +44,7 @@ public sealed class CommandCoverageTests
             "amend_documents confirm_amendment confirm_custodian_key"),
         ("It needs two custodians or the platform to fail, which one participant cannot bring about.",
             "close_shares decide_custody hand_in_secret keep_deadline decide_lost_period announce_tender_resumption "
-            + "announce_selection_resumption"),
+            + "announce_selection_resumption note_lost_draw decide_lost_draw"),
         ("It needs real files, key shares or a renewed certificate.",
             "accept_custody ask_custody_test hand_in_copy cover_page present_certificate"),
         ("The scenarios are open tenders, without invitations, a single source, negotiations or a shortlist.",

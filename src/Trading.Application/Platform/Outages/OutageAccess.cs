@@ -1,6 +1,7 @@
 using Trading.Application.Parties;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 
 namespace Trading.Application.Platform.Outages;
 
@@ -15,6 +16,17 @@ internal static class OutageAccess
         where procedure.ResumesAt is null && visitor.As(role).Serves(procedure.Centre)
         where role == procedure.Pause.Owner || now >= procedure.Pause.Due
         select (procedure, role);
+
+    /// <summary>Returns the losses with acts that the user must review as their supervisor.</summary>
+    public static async Task<IEnumerable<ProvenLoss>> LossesOf(CurrentUser visitor, IGrainFactory grains) =>
+        !visitor.Is(Role.Supervisor) ? [] : (await grains.GetGrain<IOutageGrain>(IOutageGrain.Key).View()).Losses
+            .Where(loss => loss.Due is not null && loss.Procedure.IsSupervisedBy(visitor.As(Role.Supervisor)));
+
+    /// <summary>Whether a tender's own task to decide on the lost period covers the review.</summary>
+    public static async Task<bool> IsDecidedInTender(ProvenLoss loss, IGrainFactory grains) =>
+        loss.Procedure.Kind == TenderGrain.Kind
+        && await grains.GetGrain<ITenderGrain>(loss.Procedure.Id).View() is { LostPeriods: { } periods, Pauses: { } pauses }
+        && periods.Any(one => one.Until == loss.Period.Until && pauses.Contains(one.Pause));
 
     public static bool MayActAs(CurrentUser? visitor, Role role) => visitor?.Is(role) == true && visitor.As(role).Serves(null);
 

@@ -1,5 +1,7 @@
+using System.Globalization;
 using Trading.Application.Parties;
 using Trading.Application.Platform.Inboxes;
+using Trading.Grains.House;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -7,14 +9,19 @@ using Trading.Grains.Tenders;
 namespace Trading.Application.Platform.Outages;
 
 /// <summary>
-/// Supplies the inbox items for outages: a report that needs a decision, held bid deadlines, and pauses to end.
+/// Supplies the inbox items for outages: a report that needs a decision, held bid deadlines, pauses to end, lost
+/// acts to review and automatic steps that stay overdue.
 /// </summary>
-internal sealed class OutageInbox(IGrainFactory grains, ISupervisedTenders tenders, IPausedProcedures paused, TimeProvider clock)
+internal sealed class OutageInbox(
+    IGrainFactory grains, ISupervisedTenders tenders, IPausedProcedures paused, TimeProvider clock, IFailingJobs jobs,
+    SupervisedProcedureQuery procedures)
     : IInboxSource
 {
     public async Task<IEnumerable<InboxItem>> Of(CurrentUser visitor, CancellationToken cancellation) =>
     [
         .. await ReportedOutageItems(visitor),
+        .. await LossItems(visitor).ToListAsync(cancellation),
+        .. await OverdueStepItems(visitor).ToListAsync(cancellation),
         .. await HeldDeadlineItems(visitor).ToListAsync(cancellation),
         .. (await OutageAccess.PausesOf(visitor, paused, clock.GetUtcNow(), cancellation)).Select(one => ItemOf(one.Procedure, one.Role)),
     ];
@@ -24,6 +31,37 @@ internal sealed class OutageInbox(IGrainFactory grains, ISupervisedTenders tende
         {
             Part = procedure.Id, Detail = procedure.Name, Due = procedure.Pause.Due,
         };
+
+    private async IAsyncEnumerable<InboxItem> LossItems(CurrentUser visitor)
+    {
+        foreach (var loss in await OutageAccess.LossesOf(visitor, grains))
+        {
+            if (!await OutageAccess.IsDecidedInTender(loss, grains))
+            {
+                yield return new InboxItem("review_loss", Role.Supervisor, InboxSubject.General, "核查丢失的操作", "/outages")
+                {
+                    Part = loss.Number.ToString(CultureInfo.InvariantCulture), Detail = loss.Procedure.Name, Due = loss.Due,
+                };
+            }
+        }
+    }
+
+    private async IAsyncEnumerable<InboxItem> OverdueStepItems(CurrentUser visitor)
+    {
+        foreach (var job in visitor.Is(Role.Supervisor) ? jobs.List().Where(one => one.Queue == FailingJob.OverdueSteps) : [])
+        {
+            var parts = job.Subject.Split('-', 2);
+            var procedure = await procedures.Find(parts[0], parts[1]);
+            if (procedure.IsSupervisedBy(visitor.As(Role.Supervisor)))
+            {
+                var page = $"/{procedure.Kind}s/{procedure.Id}";
+                yield return new InboxItem("check_overdue_step", Role.Supervisor, InboxSubject.General, "系统未按时完成自动步骤", page)
+                {
+                    Part = job.Subject, Detail = procedure.Name, Button = "查看", Sentence = "已通知运维人员。请关注该项目，必要时暂停。",
+                };
+            }
+        }
+    }
 
     private async IAsyncEnumerable<InboxItem> HeldDeadlineItems(CurrentUser visitor)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Trading.Application.Pipeline;
 using Trading.Application.Platform;
+using Trading.Application.Platform.Outages;
 using Trading.Client.Messages;
 using Trading.Grains.Documents;
 using Trading.Grains.Shell;
@@ -16,7 +17,8 @@ namespace Trading.Application.Tendering.Bidding;
 /// Handles a bid submission and signs its receipt. The headers of the sealed files are read from the stored uploads,
 /// never taken from the request.
 /// </summary>
-internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore documents, ReceiptSigner receipts, ICentreKeys keys)
+internal sealed class SubmitBidHandler(
+    IGrainFactory grains, IDocumentStore documents, ReceiptSigner receipts, ICentreKeys keys, LostActService losses)
     : ICommandHandler<SubmitBidRequest, SubmitBid>
 {
     private static readonly RefusalList Declare = new();
@@ -67,6 +69,7 @@ internal sealed class SubmitBidHandler(IGrainFactory grains, IDocumentStore docu
     public async Task<CommandOutcome> Decide(CommandContext context, SubmitBid command, Func<Task<CommandOutcome>> send)
     {
         var answer = await send();
+        await losses.Report(context, answer.IsAccepted ? null : command.Receipt);
         return answer.Refusal?.Code is nameof(TenderRefusal.StatementDiffers) or nameof(TenderRefusal.HeaderMalformed)
             && command.Parts.FirstOrDefault(one => one.Header.Length == 0) is { } part
             && (await ReadHeader(part.File, CancellationToken.None)).Fault is { } fault

@@ -78,6 +78,10 @@ internal static class TaskLabels
             { Page = task => $"/outages?tender={task.Tender}" },
         new("decide_lost_period", "核实数据丢失时段", "去办理", "确认之后，投标人可以凭这段时间的回执恢复递交或者撤回，至少有四个工作小时。")
             { Page = task => $"/outages?tender={task.Tender}" },
+        new("note_lost_draw", "登记丢失前抽取的系数", "去办理", "记录丢失之前已经抽取并公布系数的，请如实登记；是否沿用由监督部门决定。")
+            { Page = task => $"/outages?tender={task.Tender}" },
+        new("decide_lost_draw", "决定采用哪一次抽取的系数", "去办理", "记录丢失之前可能已经抽取过系数。您决定之前，开标记录不能确认。")
+            { Page = task => $"/outages?tender={task.Tender}" },
         new("lift_stop", "恢复招标投标活动", "去办理", "暂停的事由处理完毕的，以书面通知恢复。")
             { Page = task => $"/tenders/{task.Tender}/stops" },
         new("publish_answers", "答复提问与异议", "去答复", "答复向所有人公布，不显示提问人；异议未答复，开标或定标暂停。")

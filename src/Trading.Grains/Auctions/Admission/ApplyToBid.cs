@@ -110,6 +110,7 @@ public sealed record BidderApplied(int Number, string Certificate, ImmutableArra
                 By,
                 SignedStatementVerifier.ReadCertificate(Certificate))
             {
+                AppliedAt = At,
                 Papers = Papers ?? [],
                 Partners = Partners ?? []
             }),

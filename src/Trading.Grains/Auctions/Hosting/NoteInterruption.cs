@@ -48,6 +48,11 @@ public sealed record NoteInterruption(DateTimeOffset Since) : AuctionCommand
         }
 
         var interrupted = new ServiceInterrupted(outage.Since, auction.Moments!) { At = act.ReceivedAt, By = act.Actor, Outage = outage };
+        if (outage.IsProven == true)
+        {
+            return ProvenLossRules.Pause(auction, interrupted);
+        }
+
         return AuctionOutageRules.PauseOf(auction, outage, act.ReceivedAt) is { } pause
             ? [interrupted, new AuctionPaused(OutageLabels.Of(outage).Chinese) { At = act.ReceivedAt, By = act.Actor, Pause = pause }]
             : [interrupted with { Moments = AuctionOutageRules.Restore(auction, outage, act.ReceivedAt) }];

@@ -70,6 +70,7 @@ public static class OpeningRecordContent
                 facts.NameOf(one.Bidder), $"{(one.IsWithdrawal ? "撤回" : "递交")}第 {one.Version} 版",
                 DocumentWording.Time(one.ReceivedAt), DocumentWording.Time(one.RestoredAt),
             }))
+            .OptionalTable("数据丢失后重新抽取的系数", ["丢失之前", "重新抽取", "监督部门的决定"], BothDraws(opening.Draw?.Lost))
             .OptionalTable("未解密的责任认定", ["投标人", "理由"], FailureReasons(facts, opening))
             .OptionalTable("联合体", ["投标人", "成员", "无效的原因"], opening.Rows.Where(row => row.Members is not null || row.Invalid is not null)
                 .Select(row => new[]
@@ -94,6 +95,10 @@ public static class OpeningRecordContent
             .Paragraph($"开标记录校验码：{opening.RecordSm3}", ParagraphStyle.Note)
             .Seals(opening.Began, new(PlaceOf(Role.Organisation), "主持人", host, true), new(PlaceOf(Role.Attestation), "见证人员", facts.Context.Centre, true));
     }
+
+    private static IEnumerable<string?[]> BothDraws(LostDrawView? lost) => lost?.KeepsEarlier is { } keeps
+        ? [[lost.Earlier ?? "未登记", lost.Repeated, $"{(keeps ? "沿用丢失之前的" : "采用重新抽取的")}：{lost.Reason}"]]
+        : [];
 
     private static string ActOf(IReceipt receipt) => receipt switch
     {

@@ -2,9 +2,14 @@ namespace Trading.Grains.Outages;
 
 public static class OutageLabels
 {
-    public static (string Chinese, string English) Of(ServiceOutage outage) => outage.IsRestore == true
-        ? ("数据库从备份恢复或者回退，这段时间办理的事项已丢失", "database restored from a backup or rolled back; this period's actions are lost")
-        : Of(outage.Cause);
+    public static (string Chinese, string English) Of(ServiceOutage outage) => outage switch
+    {
+        { IsProven: true } =>
+            ("回执证明这段时间办理的事项已丢失", "a receipt proves that this period's actions are lost"),
+        { IsRestore: true } =>
+            ("数据库从备份恢复或者回退，这段时间办理的事项已丢失", "database restored from a backup or rolled back; this period's actions are lost"),
+        _ => Of(outage.Cause),
+    };
 
     public static (string Chinese, string English) Of(OutageCause cause) => cause switch
     {

@@ -35,6 +35,18 @@ public static class OutageRefusal
         + "now.",
         "请选择工作日 9:00 至 17:00 之间的时间：至少提前 30 分钟（按工作时间计），最迟在 30 日之内。");
 
-    public static ImmutableArray<Refusal> All { get; } =
-        [OutageMalformed, OutageRecordedAlready, OutageReportUnknown, ClockPaused, NotPaused, ResumptionTimeInvalid];
+    public static readonly Refusal ReceiptNotOfCentre = Declare.Invalid(
+        "This is not a receipt that this trading centre signed. Present one complete receipt, unchanged.",
+        "这不是本交易中心签发的回执。请原样出示一份完整的回执。");
+
+    public static readonly Refusal NothingLost = Declare.Conflict(
+        "Nothing was lost: the centre has the action on this receipt, or the receipt is for a refused offer. You "
+        + "do not need to do anything.",
+        "没有丢失：交易中心有这份回执所记的操作，或者这是被拒绝的报价的回执。您无需办理。",
+        advice: Next.SeeProjectPage);
+
+    public static readonly Refusal LossUnknown = Declare.Conflict(
+        "These lost actions have already been reviewed.", "这些丢失的操作已经核查。", advice: Next.DoneByAnother);
+
+    public static ImmutableArray<Refusal> All { get; } = Declare.InOrder;
 }

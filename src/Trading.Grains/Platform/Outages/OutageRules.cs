@@ -6,6 +6,9 @@ namespace Trading.Grains.Outages;
 
 public abstract record OutageCommand
 {
+    /// <summary>Whether the command is about one procedure, which can belong to any centre.</summary>
+    internal virtual bool ConcernsOneProcedure => false;
+
     internal abstract Decision<OutageEvent> Decide(OutageRegister register, CommandEnvelope<OutageCommand> act);
 }
 
@@ -31,6 +34,6 @@ public sealed class OutageRules : IDecider<OutageRegister, OutageCommand, Outage
     public static Decision<OutageEvent> Decide(OutageRegister state, CommandEnvelope<OutageCommand> act) =>
         !CommandDefinition.Of(act.Command.GetType()).By.Roles.Contains(act.Actor.Role)
             ? SettingsRefusal.NotThisActor.With("role", act.Actor.Role)
-            : CentreRefusal.Check(null, act.Actor) is { } elsewhere ? elsewhere
+            : !act.Command.ConcernsOneProcedure && CentreRefusal.Check(null, act.Actor) is { } elsewhere ? elsewhere
             : act.Command.Decide(state, act);
 }

@@ -41,6 +41,11 @@ public sealed record ServiceOutage(OutageCause Cause, DateTimeOffset Since, Date
     /// </summary>
     public bool? IsRestore { get; init; }
 
+    /// <summary>
+    /// True if a receipt revealed the loss afterwards, rather than an operator's restore. It then concerns one procedure.
+    /// </summary>
+    public bool? IsProven { get; init; }
+
     /// <summary>Whether participants cannot be expected to continue without being told when.</summary>
     internal bool IsLong => IsRestore == true || Until - Since > ProcedurePause.LongestWait;
 

@@ -26,6 +26,17 @@ internal static class AuctionArchiveChecks
             }
         }
 
+        foreach (var act in record.Acts)
+        {
+            if (act.Event is OfferRestored restored)
+            {
+                var isGenuine = ArchiveReceiptMatcher.IsSignedByCentre(record, OfferReceipt.Parse(restored.Receipt));
+                ArchiveAssert.That(
+                    isGenuine && record.Events.All(shown => shown.Digest != restored.Event),
+                    () => $"event {act.Shown.Line.Version}: the centre did not sign its receipt for a lost offer");
+            }
+        }
+
         return string.Create(CultureInfo.InvariantCulture, $"{record.Parts.Count} signed offers");
     }
 

@@ -19,7 +19,7 @@ internal static class LotDrawChecks
         var drawn = 0;
         foreach (var lot in record.Tender.LotsInOrder.Where(lot => lot.Opening?.Draw.Result is not null))
         {
-            var (draw, result) = (lot.Opening!.Draw, lot.Opening.Draw.Result!);
+            var (draw, result) = (lot.Opening!.Draw, lot.Opening.Draw.Drawn!);
             ArchiveAssert.Same(
                 Rational.Parse(RepeatDraw(lot, draw, result.Seed)[0]), result.Coefficient,
                 $"lot {lot.Id}: drawn benchmark price coefficient");

@@ -16,7 +16,8 @@ internal static class BidCheckRules
     public static bool IsDue(Lot lot) =>
         lot.Stage is LotStage.Opened or LotStage.Evaluating or LotStage.Evaluated && BidCheckInputs.OpenedBids(lot).Any()
         && lot is not { Cleared: null, Evaluation: { Formed.HasBill: false, Report: not null } }
-        && (lot.Cleared is not { } last || last.Coefficient != BidCheckInputs.CoefficientOf(lot) || BillColumnMappingRules.IsPending(lot));
+        && (lot.Cleared is not { } last || last.Coefficient != BidCheckInputs.CoefficientOf(lot)
+            || (last.UsesKeptDraw ?? false) != LostDrawRules.IsKept(lot) || BillColumnMappingRules.IsPending(lot));
 
     /// <summary>
     /// How long an evaluation committee waits for bid checking before it may proceed without the results. The wait

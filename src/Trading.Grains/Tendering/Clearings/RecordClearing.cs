@@ -47,9 +47,13 @@ public sealed record RecordClearing(
     /// </summary>
     public ImmutableArray<PartyId>? UncheckedBills { get; init; }
 
+    /// <summary>True if the check used the coefficient of a lost opening, which the supervisor kept.</summary>
+    public bool? UsesKeptDraw { get; init; }
+
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var hasOtherInputs = Coefficient != BidCheckInputs.CoefficientOf(act.Lot)
+            || (UsesKeptDraw ?? false) != LostDrawRules.IsKept(act.Lot)
             || Mapping != BillColumnMappingRules.NumberOf(act.Lot);
         if (hasOtherInputs)
         {
@@ -77,7 +81,7 @@ public sealed record RecordClearing(
         return new BidsCleared(act.Id, Pack, Coefficient, Report, Spreads, Bids, Findings, Facts, Contradictory)
         {
             At = act.At, By = act.Actor, Failures = Failures, Mapping = Mapping, Gaps = Gaps,
-            UncheckedBills = UncheckedBills,
+            UncheckedBills = UncheckedBills, UsesKeptDraw = UsesKeptDraw,
         };
     }
 }
@@ -104,6 +108,9 @@ public sealed record BidsCleared(
     LotId Lot, string Pack, Rational? Coefficient, Digest Report, Digest Spreads, ImmutableArray<ClearedBid> Bids, int? Findings = null,
     Digest? Facts = null, ImmutableArray<ContradictoryPrice>? Contradictory = null) : LotEvent(Lot), IReferencesDocuments
 {
+    /// <inheritdoc cref="RecordClearing.UsesKeptDraw"/>
+    public bool? UsesKeptDraw { get; init; }
+
     /// <summary>The file-reading steps that exceeded the parser's resource limits; null if there are none.</summary>
     public ImmutableArray<BidFileReadFailure>? Failures { get; init; }
 
@@ -132,6 +139,7 @@ public sealed record BidsCleared(
         new RecordClearing(Lot, Pack, Coefficient, Report, Spreads, Bids, Findings, Facts, Contradictory)
         {
             Failures = Failures, Mapping = Mapping, Gaps = Gaps, UncheckedBills = UncheckedBills,
+            UsesKeptDraw = UsesKeptDraw,
         };
 }
 

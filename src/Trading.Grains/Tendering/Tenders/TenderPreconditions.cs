@@ -92,7 +92,7 @@ internal static class TenderPreconditions
             return SuspensionRules.Refuse(stop);
         }
 
-        return null;
+        return LostHistory.Check(tender, definition.Command, act.ReceivedAt);
     }
 
     /// <summary>

@@ -97,6 +97,11 @@ public static class TenderRefusal
         + "first have time to recover their bids with their receipts.",
         "数据库恢复丢失了部分投标记录：监督部门核实、投标人凭回执恢复的期限届满之后，方可截止。",
         advice: Next.SupervisorDecidesLoss);
+    public static readonly Refusal LossPending = Declare.Conflict(
+        "A receipt has shown that some of this tender's records were lost. This step must wait for the supervisor's "
+        + "decision and, if the loss is confirmed, for four working hours in which lost actions can be repeated.",
+        "回执证明本项目的部分记录丢失：须待监督部门核实；确认丢失的，再留四个工作小时供各方补办。",
+        advice: Next.SupervisorDecidesLoss);
     public static readonly Refusal LostPeriodUnknown = Declare.NotFound(
         "No loss of bidding records is awaiting the supervisor's confirmation for the period you specified.",
         "没有等待核实的这一数据丢失时段。",
@@ -264,6 +269,19 @@ public static class TenderRefusal
         advice: Next.SeeProjectPage);
     public static readonly Refusal DrawNotNeeded = Declare.Conflict(
         "This lot has no random draw waiting to be held.", "该标段现在没有需要抽取的，或已抽取。", advice: Next.SeeProjectPage);
+    public static readonly Refusal NoLostDraw = Declare.Conflict(
+        "No coefficient of a lost opening awaits this step, or the stated coefficient has changed.",
+        "没有等待登记或者决定的丢失前系数，或者登记的系数已经变更。",
+        advice: Next.SeeProjectPage);
+    public static readonly Refusal LostDrawImpossible = Declare.Invalid(
+        "The draw cannot have given this result. Enter one of the published coefficients, such as 3%, or every "
+        + "value of the formula, such as K = 0.98, Q = 0.3.",
+        "这不是可能抽出的结果。请填写招标文件列出的一个系数（如 3%），或者公式的全部系数（如 K = 0.98, Q = 0.3）。");
+    public static readonly Refusal LostDrawUndecided = Declare.Conflict(
+        "A coefficient may already have been drawn in an opening whose records were lost. The supervisor must "
+        + "first decide which draw counts.",
+        "记录丢失之前可能已经抽取过系数，须先由监督部门决定采用哪一次的。",
+        advice: Next.SupervisorDecidesLoss);
     public static readonly Refusal DrawNotParty = Declare.Include(DrawRoundRefusal.DrawNotParty);
     public static readonly Refusal DrawNeedsAuthority = Declare.Conflict(
         "The random draw has been declared void twice, so the supervisor must start the next attempt.",
@@ -451,8 +469,9 @@ public static class TenderRefusal
         "这份回执不能证明是谁撤回的。开标时请勿解密，并凭回执提出异议。");
     public static readonly Refusal ReceiptNotLost = Declare.Conflict(
         "A receipt can restore a bid or withdrawal only if the supervisor has confirmed that records were lost for "
-        + "the time shown on the receipt.",
-        "回执的收讫时间不在监督部门已确认的数据丢失时段之内。",
+        + "the time shown on the receipt. If the centre lacks this action, the supervisor has now been told. Present "
+        + "the receipt again after the confirmation.",
+        "回执的收讫时间不在监督部门已确认的数据丢失时段之内。交易中心确实没有这一操作的，已通知监督部门；请在确认之后再次出示。",
         advice: Next.SupervisorDecidesLoss);
     public static readonly Refusal ReceiptSuperseded = Declare.Conflict(
         "There is nothing to recover with this receipt. The centre already has this submission or a more recent "

@@ -44,9 +44,10 @@ internal sealed partial class BidCheckRunner(
         var results = await queue.RunAll(
             FileWorkPriority.Background, [new CheckLotJob(id, lot, version, facts) { State = tender }],
             (CheckLotJob job) => dispatcher.Run<CheckLotResult>(job, cancellation, reportProgress), cancellation);
-        var command = results[0].Command;
-        await Send(
-            id, lot, $"clearing{command.Mapping}-{lot}-{(command.Coefficient is null ? "opened" : "drawn")}", command);
+        var isKept = LostDrawRules.IsKept(tender.Lots[lot]);
+        var command = results[0].Command with { UsesKeptDraw = isKept ? true : null };
+        var drawn = isKept ? "kept" : "drawn";
+        await Send(id, lot, $"clearing{command.Mapping}-{lot}-{(command.Coefficient is null ? "opened" : drawn)}", command);
         return BidCheckState.Done;
     }
 

@@ -19,7 +19,8 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
 {
     private static readonly EventFilter Events = EventFilter.Kind(
         TenderGrain.Kind, typeof(BidsOpened), typeof(CoefficientDrawn), typeof(BidsCleared), typeof(CommitteeFormed),
-        typeof(OpeningConfirmed), typeof(RecordClosed), typeof(StopLifted), typeof(BillRemapped));
+        typeof(OpeningConfirmed), typeof(RecordClosed), typeof(StopLifted), typeof(BillRemapped),
+        typeof(LostDrawDecided));
 
     private readonly BidCheckFileSource _files;
     private readonly BidCheckRunner _runner;
@@ -77,7 +78,8 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
         {
             BidsCleared cleared => entry with { State = BidCheckState.Done, Recorded = cleared },
             RecordClosed => entry with { IsClosed = true },
-            BidsOpened or CoefficientDrawn or BillRemapped => entry with { State = BidCheckState.Running },
+            BidsOpened or CoefficientDrawn or BillRemapped or LostDrawDecided { KeepsEarlier: true } =>
+                entry with { State = BidCheckState.Running },
             _ => entry,
         });
         if (@event is BidsCleared or RecordClosed)

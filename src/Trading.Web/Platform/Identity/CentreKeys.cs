@@ -70,6 +70,10 @@ internal sealed class CentreKeys : ICentreKeys
     /// </summary>
     public ImmutableArray<SucceededKey> Successors { get; private init; } = [];
 
+    public ImmutableArray<Certificate> SigningHistory => [Centre.Signing, .. FormerSigning];
+
+    private ImmutableArray<Certificate> FormerSigning { get; init; } = [];
+
     /// <summary>The test timestamp authority; null if the test CA is off.</summary>
     public TestStampAuthority? StampAuthority { get; private init; }
 
@@ -116,6 +120,7 @@ internal sealed class CentreKeys : ICentreKeys
         {
             Former = [.. folder.ListCertificateHistory(Signing), .. folder.ListCertificateHistory(Log)],
             LogCertificateHistory = [.. folder.ListCertificateHistory(Log)],
+            FormerSigning = [.. folder.ListCertificateHistory(Signing)],
             Successors = folder.Successors(Signing),
             StampAuthority = testCa is null ? null : OpenTimestampAuthority(folder, entropy, now),
             AdministratorPairs = testCa is null

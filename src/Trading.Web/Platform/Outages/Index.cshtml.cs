@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Application.Platform;
 using Trading.Application.Platform.Outages;
+using Trading.Grains.Acts;
 using Trading.Grains.Draws;
 using Trading.Grains.Outages;
 using Trading.Grains.Selections;
@@ -12,16 +13,23 @@ using Trading.Web.Platform.Resources;
 
 namespace Trading.Web.Platform.Outages;
 
-/// <summary>Lists the outages. Staff and supervisors also report them, decide on them and end their pauses here.</summary>
+/// <summary>
+/// Lists the outages. Participants present receipts here, and staff and supervisors report outages, decide on them and
+/// end their pauses.
+/// </summary>
 internal sealed class OutagesModel(
     IGrainFactory grains, IPausedProcedures paused, ISupervisedTenders running, CurrentUserAccessor visitors,
     PageLocalizer texts, TimeProvider clock) : PageModel
 {
     private readonly OutageForms _forms = new(texts);
+    private readonly LossForms _lossForms = new(texts);
 
     public OutageRegister Register { get; private set; } = new();
 
     public List<CommandForm> Forms { get; } = [];
+
+    /// <summary>The losses that the visitor must review as their supervisor.</summary>
+    public List<ProvenLoss> Losses { get; } = [];
 
     /// <summary>The tender whose task led here, or null.</summary>
     public TenderView? Tender { get; private set; }
@@ -34,9 +42,18 @@ internal sealed class OutagesModel(
             return;
         }
 
-        foreach (var role in OutageAccess.RolesOf(visitor))
+        foreach (var role in OutageAccess.RolesOf(visitor).Concat(visitor.Roles.Where(one => one == Role.Tenderee)))
         {
             await AddTenderForms(tender, visitor.As(role));
+        }
+
+        foreach (var loss in await OutageAccess.LossesOf(visitor, grains))
+        {
+            Losses.Add(loss);
+            if (!await OutageAccess.IsDecidedInTender(loss, grains))
+            {
+                Forms.Add(_lossForms.Review(loss.Number, loss.Acts.Length, loss.Procedure.Name));
+            }
         }
 
         foreach (var (procedure, role) in await OutageAccess.PausesOf(visitor, paused, clock.GetUtcNow(), cancellation))
@@ -58,9 +75,29 @@ internal sealed class OutagesModel(
         {
             Forms.Add(_forms.Report());
         }
+
+        var presenters = CommandDefinition.Of(typeof(PresentReceipt)).By.Roles;
+        Forms.AddRange(presenters.Where(visitor.Is).Take(Tender is null ? 1 : 0).Select(_lossForms.Receipt));
     }
 
     private static string PeriodOf(DateTimeOffset since, DateTimeOffset until) => $"{BeijingTime.Second(since)} – {BeijingTime.Second(until)}";
+
+    private CommandForm? DrawFormOf(OpenTask task, Role role)
+    {
+        if (Tender!.Lots.FirstOrDefault(one => one.Id == task.Lot) is not { } lot)
+        {
+            return null;
+        }
+
+        var (draw, earlier) = (lot.Opening?.Draw, lot.Opening?.Draw?.Lost?.Earlier);
+        return task.Command switch
+        {
+            "note_lost_draw" => _lossForms.EarlierDraw(Tender.Id.Value, lot.Id.Value, lot.Name, role),
+            "decide_lost_draw" => _lossForms.DrawDecision(
+                Tender.Id.Value, lot.Id.Value, lot.Name, earlier, draw?.DescribeCoefficients() ?? "", earlier is not null),
+            _ => null,
+        };
+    }
 
     private async Task AddTenderForms(string? id, Actor actor)
     {
@@ -70,8 +107,10 @@ internal sealed class OutagesModel(
         }
 
         var grain = grains.GetGrain<ITenderGrain>(tender.Value);
-        var tasks = ((await grain.ViewFor(actor))?.Tasks ?? []).Select(task => task.Command).ToList();
+        var open = (await grain.ViewFor(actor))?.Tasks ?? [];
+        var tasks = open.Select(task => task.Command).ToList();
         Tender = await grain.View();
+        Forms.AddRange(open.Select(task => DrawFormOf(task, actor.Role)).OfType<CommandForm>());
         if (tasks.Contains("announce_tender_resumption"))
         {
             Forms.Add(_forms.TenderResumption(tender.Value, Tender!.Name, actor.Role == Role.Supervisor));

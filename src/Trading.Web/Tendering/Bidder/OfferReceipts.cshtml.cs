@@ -64,8 +64,9 @@ internal sealed class OfferReceiptsModel(
         }
 
         var (stream, type) = (StreamId.Of(AuctionGrain.Kind, auction), GrainJson.NameOf(typeof(OfferAccepted)));
+        var restored = GrainJson.NameOf(typeof(OfferRestored));
         var recorded = await journal.Read(stream, cancellation: cancellation)
-            .Where(one => one.Type == type)
+            .Where(one => one.Type == type || (one.Type == restored && IsLeading(one)))
             .ElementAtAsync((int)shown.Room.AcceptedBefore(height), cancellation);
         var receipt = signer.Issue(
             stream,
@@ -78,6 +79,9 @@ internal sealed class OfferReceiptsModel(
             Encoding.UTF8.GetBytes(receipt.ToText()), "text/plain; charset=utf-8",
             string.Create(CultureInfo.InvariantCulture, $"{auction}-{offer.Price.Fen / 100m:0.00}-{height}.receipt.txt"));
     }
+
+    private static bool IsLeading(RecordedEvent restored) =>
+        EventCodec<AuctionEvent>.Instance.Decode(restored) is OfferRestored { Leads: true };
 
     private PublishedAuctionView? Find(string auction)
     {

@@ -193,7 +193,10 @@ public sealed class OutageRulesTests
         GoldenFiles.Write("outages", DeciderScenario<OutageRegister, OutageCommand, OutageEvent, OutageRules>.Initial(IOutageGrain.Key)
             .When(By(Actor.Platform, new BeginOutage(OutageCause.Store, Deadline))).When(By(Actor.Platform, new RecordOutage(Outage(-60, 0))))
             .When(By(Actor.Platform, new SettleOutage(1))).When(By(TenderStageFixture.Host, new ReportOutage(Deadline, Deadline.AddHours(1), "光缆中断")))
-            .When(By(Supervisor, new DecideOutage(1, false))).Events);
+            .When(By(Supervisor, new DecideOutage(1, false)))
+            .When(By(Tenderee, new PresentReceipt(
+                new("tender", "T1", "测试", null, [Supervisor.Party]), Deadline.AddDays(-9), new("bid_submitted", default, Deadline.AddSeconds(-9)))))
+            .When(By(Supervisor, new ReviewLoss(1, 1, "快照回退属实"))).Events);
         GoldenFiles.Check<OutageEvent>("outages");
     }
 

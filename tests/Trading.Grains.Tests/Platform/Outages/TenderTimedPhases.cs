@@ -106,7 +106,7 @@ internal static class TenderTimedPhases
             .When(Actor.Platform, new CloseBidding(TestTenderTerms.Lot))),
         (one, n) => one.When(BidderActor(n), Release(one, n))));
 
-    private static TenderScenario FromDrawn(TenderScenario scenario)
+    public static TenderScenario FromDrawn(TenderScenario scenario)
     {
         scenario = CommitteeFixture.ForEachMember(Confirm(scenario).When(Host, CommitteeFixture.Form()), (one, n) => one.When(CommitteeFixture.MemberActor(n), CommitteeFixture.Declare(one, n)));
         scenario = CommitteeFixture.ForEachMember(scenario, (one, n) =>

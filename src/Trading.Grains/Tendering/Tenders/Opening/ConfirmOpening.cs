@@ -40,7 +40,8 @@ public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Cert
                 ("record-sm3", read.Record.RecordSm3 == recordDigest))
             ?? (OpeningConfirmationRules.HasConfirmed(act.Opening, recordDigest, act.Actor) ? TenderRefusal.AlreadySigned : null)
             ?? (act.Opening.Objections.Any(objection => objection.Answered is null) ? TenderRefusal.ObjectionUnanswered : null)
-            ?? (OpeningConfirmationRules.NeedsDraw(act.Lot) ? TenderRefusal.CoefficientNotDrawn : null);
+            ?? (OpeningConfirmationRules.NeedsDraw(act.Lot) ? TenderRefusal.CoefficientNotDrawn : null)
+            ?? (LostDrawRules.HoldsOpening(act.Tender, act.Lot) ? TenderRefusal.LostDrawUndecided : null);
         if (refusal is not null)
         {
             return refusal;

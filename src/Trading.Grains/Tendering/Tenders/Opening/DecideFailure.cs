@@ -20,7 +20,6 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var release = act.Opening.ReleaseOf(Bidder);
-        var wasInterrupted = release.WasInterrupted || LostHistory.RulesOutBlame(act.Tender, act.Lot, Bidder);
         if (act.Lot.BidInOpening(Bidder) is null)
         {
             return TenderRefusal.NoLiveBid;
@@ -47,9 +46,21 @@ public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attrib
             return TenderRefusal.AlreadyDecided;
         }
 
-        if (Attribution == Attribution.Bidder && wasInterrupted)
+        if (Attribution == Attribution.Bidder && release.WasInterrupted)
         {
             return TenderRefusal.BidderWasInterrupted;
+        }
+
+        if (Attribution == Attribution.Bidder && LostHistory.RulesOutBlame(act.Tender, act.Lot, Bidder))
+        {
+            return TenderRefusal.BidderWasInterrupted with
+            {
+                English =
+                    "The bidder cannot be held responsible, because it may have withdrawn, replaced or decrypted its "
+                    + "bid in a period whose records were lost. Reset its decryption window, or attribute the failure "
+                    + "to the platform.",
+                Chinese = "该投标人可能已在数据丢失时段撤回、替换或者解密，不能认定为投标人原因：请重置其时限，或者认定为非投标人原因。",
+            };
         }
 
         if (Attribution == Attribution.Bidder && AmendmentImpact.IsOutdated(act.Tender, act.Lot, Bidder))

@@ -81,6 +81,11 @@ internal static class OpeningFeed
             : DescribeDrawStep(e.Party, "提交的数据未通过核验，本次抽取作废", "submitted data that failed verification; this draw is void"),
         CoefficientDrawn { Values: { } values } => ($"系数 {DrawnValue.Join(values)}", $"The coefficients are {DrawnValue.Join(values)}"),
         CoefficientDrawn e => ($"下浮系数 {e.Coefficient * 100}%", $"The reduction coefficient is {e.Coefficient * 100}%"),
+        LostDrawNoted e => ($"记录丢失之前公布的系数为 {e.Describe()}", $"Before the records were lost, the draw gave {e.Describe()}"),
+        LostDrawDecided { KeepsEarlier: true } e => (
+            $"监督部门决定沿用丢失之前的系数 {e.Earlier}（{e.Reason}）", $"The supervisor kept the earlier draw, {e.Earlier} ({e.Reason})"),
+        LostDrawDecided e => (
+            $"监督部门决定采用本次抽取的系数（{e.Reason}）", $"The supervisor decided that this draw counts ({e.Reason})"),
         BlindSeedDrawn => ("暗标排序的种子已抽出", "The seed for ordering the blind bids was drawn"),
         ObjectionRaised e => ($"{e.Bidder} 提出异议 {FormatNumber(e.Number)}", $"{e.Bidder} raised objection {FormatNumber(e.Number)}"),
         ObjectionAnswered e => ($"异议 {FormatNumber(e.Number)} 已答复", $"Objection {FormatNumber(e.Number)} was answered"),

@@ -175,6 +175,9 @@ public sealed record DrawView(
     /// </summary>
     public bool? IsForBlindOrders { get; init; }
 
+    /// <summary>Both results, if the draw was repeated after a lost opening; otherwise null.</summary>
+    public LostDrawView? Lost { get; init; }
+
     /// <summary>The void draws that came before this one; null if there were none.</summary>
     public ImmutableArray<VoidDraw>? Voids { get; init; }
 

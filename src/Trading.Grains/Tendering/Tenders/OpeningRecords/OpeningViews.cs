@@ -159,6 +159,7 @@ internal static class OpeningViews
             coefficient?.Coefficient)
         {
             IsForBlindOrders = draw is OrderDraw ? true : null,
+            Lost = LostDrawView.Of(draw as CoefficientDraw),
             Values = coefficient?.Values,
             Voids = draw.Voids.IsEmpty ? null : [.. draw.Voids.Select(one => new VoidDraw(one.Party, one.Cause, one.At))],
         };

@@ -4,7 +4,7 @@ using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
 
-/// <summary>The supervisor's decision on a period of bidding that a database restore lost.</summary>
+/// <summary>The supervisor's decision on a period that a database restore or a rollback lost.</summary>
 /// <param name="Until">The end of the period, which identifies it.</param>
 /// <param name="IsConfirmed">Whether the loss is real. Only then can receipts from the period be restored.</param>
 /// <param name="Reason">The public reason, in up to 2,000 characters.</param>
@@ -31,7 +31,12 @@ public sealed record DecideLostPeriod(DateTimeOffset Until, bool IsConfirmed, st
 
         DateTimeOffset? restoreUntil =
             IsConfirmed ? WorkingHours.Add(tender.Law.Calendar, act.ReceivedAt, ProcedurePause.ResponseTime) : null;
-        return new LostPeriodDecided(Until, restoreUntil, Reason, AllowsExtension) { At = act.ReceivedAt, By = act.Actor };
+        return new LostPeriodDecided(Until, restoreUntil, Reason, AllowsExtension)
+        {
+            At = act.ReceivedAt,
+            By = act.Actor,
+            AllowsBlame = !IsConfirmed && tender.Rules.RejectedLossExcusesNobody ? true : null,
+        };
     }
 }
 
@@ -41,12 +46,18 @@ public sealed record DecideLostPeriod(DateTimeOffset Until, bool IsConfirmed, st
 public sealed record LostPeriodDecided(DateTimeOffset Until, DateTimeOffset? RestoreUntil, string Reason, bool AllowsExtension)
     : TenderEvent
 {
+    /// <summary>True if the rejected period excuses no bidder for leaving its bid sealed.</summary>
+    public bool? AllowsBlame { get; init; }
+
     internal override Tender Evolve(Tender tender) => tender with
     {
         LostPeriods =
         [
-            .. tender.LostPeriods.Select(one => one.Until != Until ? one
-                : one with { Reason = Reason, RestoreUntil = RestoreUntil, AllowsExtension = AllowsExtension }),
+            .. tender.LostPeriods.Select(one => one.Until != Until ? one : one with
+            {
+                Reason = Reason, RestoreUntil = RestoreUntil, AllowsExtension = AllowsExtension, AllowsBlame = AllowsBlame,
+                DecidedAt = At,
+            }),
         ],
     };
 

@@ -22,13 +22,18 @@ public sealed record InterruptTender(ServiceOutage Outage) : TenderCommand
         var drawsInvitees = tender.Lots.Values.Any(lot => lot.Invitation.Draw.Rounds.Deadline > Outage.Since);
         ImmutableArray<LotId> objections =
             [.. lots.Where(lot => pauses && LostObjectionPeriods.IsLost(tender, lot, Outage)).Select(lot => lot.Id)];
-        if (!isRunning && !drawsInvitees && objections.IsEmpty)
+        var isProven = Outage.IsProven == true;
+        var isKnown = isProven && tender.Outages?.Contains(Outage) == true;
+        if (isKnown || (!isRunning && !drawsInvitees && objections.IsEmpty))
         {
             return ImmutableArray<TenderEvent>.Empty;
         }
 
         var holds = AffectsBidding(tender) && TenderOutages.IsUnopened(tender);
-        var stopsClocks = pauses && Outage.IsLong && (drawsInvitees || lots.Exists(lot => MayHaveRunningLimit(tender, lot)));
+
+        // The time limits regained a proven period when it was recorded as an ordinary outage.
+        var stopsClocks = pauses && Outage.IsLong && !isProven
+            && (drawsInvitees || lots.Exists(lot => MayHaveRunningLimit(tender, lot)));
         return new TenderInterrupted(Outage, holds)
         {
             At = now,
@@ -36,6 +41,7 @@ public sealed record InterruptTender(ServiceOutage Outage) : TenderCommand
             Hold = holds && pauses ? ProcedurePause.Of(Outage, Role.Tenderee, now, tender.Law.Calendar) : null,
             Pause = stopsClocks || !objections.IsEmpty ? ProcedurePause.Of(Outage, Role.Organisation, now, tender.Law.Calendar) : null,
             ObjectionLots = objections.IsEmpty ? null : objections,
+            Review = isProven && isRunning ? ProcedurePause.Of(Outage, Role.Supervisor, now, tender.Law.Calendar) : null,
         };
     }
 
@@ -81,6 +87,9 @@ public sealed record TenderInterrupted(ServiceOutage Outage, bool HoldsDeadline)
     /// <summary>The lots whose period for objections must be repeated, or null.</summary>
     public ImmutableArray<LotId>? ObjectionLots { get; init; }
 
+    /// <summary>The wait for the supervisor's decision on a loss that a receipt has proved, or null.</summary>
+    public ProcedurePause? Review { get; init; }
+
     public ServiceOutage Period() => Outage;
 
     internal override Tender Evolve(Tender tender) => tender.WithLots(lot => Interrupt(tender, lot)) with
@@ -95,19 +104,21 @@ public sealed record TenderInterrupted(ServiceOutage Outage, bool HoldsDeadline)
 
     private Lot Interrupt(Tender tender, Lot lot)
     {
+        var isProven = Outage.IsProven == true;
         if (Pause is null)
         {
-            return TenderOutages.Apply(lot, new(Outage, At));
+            return isProven ? lot : TenderOutages.Apply(lot, new(Outage, At));
         }
 
-        var paused = TenderOutages.Pause(tender, lot, new(Outage, At) { Pause = Pause });
+        var paused = isProven ? lot : TenderOutages.Pause(tender, lot, new(Outage, At) { Pause = Pause });
         return ObjectionLots?.Contains(lot.Id) == true
             ? paused with { Award = paused.Award with { ObjectionPause = paused.Award.ObjectionPause ?? Pause } } : paused;
     }
 
-    private LostPeriod Extend(LostPeriod period) => period.RestoreUntil is { } until && until > Outage.Since
+    private LostPeriod Extend(LostPeriod period) =>
+        period.RestoreUntil is { } until && until > Outage.Since && Outage.IsProven != true
         ? period with { RestoreUntil = ServiceOutage.Later(Outage.Extend(until, At), Pause?.Due) } : period;
 
-    private IEnumerable<LostPeriod> NewLostPeriods() => Hold is { Cause: PauseCause.Restore }
-        ? [new(Outage.Since, Outage.Until, Hold with { Owner = Role.Supervisor })] : [];
+    private IEnumerable<LostPeriod> NewLostPeriods() => (Review ?? Hold) is { Cause: PauseCause.Restore } pause
+        ? [new(Outage.Since, Outage.Until, pause with { Owner = Role.Supervisor }) { IsProven = Outage.IsProven }] : [];
 }

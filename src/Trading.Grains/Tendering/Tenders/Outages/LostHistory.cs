@@ -1,9 +1,10 @@
+using System.Collections.Immutable;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tenders;
 
-/// <summary>A period of bidding whose submissions and withdrawals were lost in a database restore.</summary>
+/// <summary>A period whose acts, such as submissions and withdrawals, were lost in a restore or a rollback.</summary>
 /// <param name="Pause">The wait for the supervisor's decision.</param>
 public sealed record LostPeriod(DateTimeOffset Since, DateTimeOffset Until, ProcedurePause Pause)
 {
@@ -15,13 +16,50 @@ public sealed record LostPeriod(DateTimeOffset Since, DateTimeOffset Until, Proc
 
     /// <summary>Whether a bid deadline within the period may be extended.</summary>
     public bool AllowsExtension { get; init; }
+
+    /// <inheritdoc cref="ServiceOutage.IsProven"/>
+    public bool? IsProven { get; init; }
+
+    /// <inheritdoc cref="LostPeriodDecided.AllowsBlame"/>
+    public bool? AllowsBlame { get; init; }
+
+    /// <summary>The time of the supervisor's decision; null until it has decided.</summary>
+    public DateTimeOffset? DecidedAt { get; init; }
 }
 
 /// <summary>The effects of a lost period on the end of bidding and on blame.</summary>
 internal static class LostHistory
 {
-    public static LostPeriod? Undecided(Tender tender) =>
-        tender.LostPeriods.FirstOrDefault(one => one.Reason is null) is { } period && TenderOutages.IsUnopened(tender) ? period : null;
+    /// <summary>The steps after bidding that cannot be taken back, and that a proven loss therefore holds.</summary>
+    private static readonly ImmutableArray<Type> HeldCommands =
+    [
+        typeof(BeginOpening), typeof(DecideFailure), typeof(CloseWindow), typeof(ConfirmOpening),
+        typeof(PublishCandidates), typeof(DetermineShortlist), typeof(AwardLot),
+    ];
+
+    public static LostPeriod? Undecided(Tender tender) => tender.LostPeriods.FirstOrDefault(
+        one => one.Reason is null && (one.IsProven == true ? !tender.AreLotsFinished : TenderOutages.IsUnopened(tender)));
+
+    /// <summary>
+    /// Refuses a step until the supervisor has decided on a proven loss and, if it confirmed the loss, participants
+    /// have had their time to repeat what was lost.
+    /// </summary>
+    public static Refusal? Check(Tender tender, Type? command, DateTimeOffset now)
+    {
+        var holding = tender.LostPeriods.Where(one => one.IsProven == true && (one.Reason is null || now < one.RestoreUntil));
+        if (command is null || !HeldCommands.Contains(command) || holding.LastOrDefault() is not { } period)
+        {
+            return null;
+        }
+
+        return period.RestoreUntil is { } until ? TenderRefusal.LossPending.With("until", UtcText.Of(until)) : TenderRefusal.LossPending;
+    }
+
+    /// <summary>Whether the bids may have been opened, and a coefficient drawn, in a period that was then lost.</summary>
+    /// <param name="drawnAt">The time of the recorded draw. A period that began later cannot have lost an earlier one.</param>
+    public static bool MayHaveLostOpening(Tender tender, DateTimeOffset? drawnAt = null) => tender.Outages?.Any(one =>
+        one.IsRestore == true && one.Until > tender.Notice?.Schedule.Opening && !(drawnAt <= one.Since)
+        && PeriodOf(tender, one) is not ({ AllowsExtension: true } or { Reason: not null, RestoreUntil: null })) == true;
 
     /// <summary>Whether bidders have yet to get their time to restore what was lost.</summary>
     public static bool HoldsBidding(Tender tender, DateTimeOffset now) =>
@@ -29,9 +67,9 @@ internal static class LostHistory
 
     /// <summary>Asks a bidder to check each lot in which it has done nothing since the restore.</summary>
     public static IEnumerable<OpenTask> TasksOf(Tender tender, PartyId bidder, DateTimeOffset now) =>
-        from period in tender.LostPeriods.TakeLast(1)
+        from period in tender.LostPeriods.Where(one => one.RestoreUntil is not null).TakeLast(1)
         let due = ServiceOutage.Later(tender.Notice!.Schedule.Deadline, period.RestoreUntil)
-        where period.RestoreUntil is not null && now < due && !BiddingRules.IsBarred(tender, bidder)
+        where now < due && !BiddingRules.IsBarred(tender, bidder)
         from lot in tender.LotsInOrder
         let last = lot.Bids.GetValueOrDefault(bidder)
         let hasActed = (last?.WithdrawnAt ?? last?.ReceivedAt) >= period.Until
@@ -49,5 +87,13 @@ internal static class LostHistory
     /// </summary>
     public static bool RulesOutBlame(Tender tender, Lot lot, PartyId bidder) => lot.LiveBidOf(bidder) is { } bid
         && tender.Outages?.Any(one => one.IsRestore == true && bid.ReceivedAt < one.Until
-            && !(lot.Opening?.WindowEndsFor(bidder) <= one.Since)) == true;
+            && !(lot.Opening?.WindowEndsFor(bidder) <= one.Since) && Excuses(tender, lot, one)) == true;
+
+    /// <summary>A bidder could present a receipt only to be excused, so such a period must be confirmed in time.</summary>
+    private static bool Excuses(Tender tender, Lot lot, ServiceOutage lost) => lost.IsProven == true
+        ? PeriodOf(tender, lost) is { RestoreUntil: not null, DecidedAt: { } at } && !(lot.Opening?.Closed?.At <= at)
+        : PeriodOf(tender, lost) is not { AllowsBlame: true };
+
+    private static LostPeriod? PeriodOf(Tender tender, ServiceOutage lost) =>
+        tender.LostPeriods.FirstOrDefault(one => one.Until == lost.Until);
 }

@@ -90,7 +90,7 @@ internal static class PendingTasks
         _ => false,
     };
 
-    private static bool IsAutomaticStepDue(Tender tender, Lot lot, DateTimeOffset now) => lot switch
+    internal static bool IsAutomaticStepDue(Tender tender, Lot lot, DateTimeOffset now) => lot switch
     {
         { Stage: LotStage.Bidding } => TenderViews.StageAt(tender, lot, now) == LotStage.Closed,
         { Stage: LotStage.CustodianRelease } => !IsSuspended(tender, lot, TenderPhase.Opening) && HasEnoughShares(tender, lot),

@@ -23,12 +23,18 @@ public sealed record TaskWait(string Code, string Chinese, string English, DateT
             return null;
         }
 
+        if (LostHistory.Check(tender, TenderCommandDefinition.Find(task.Command)?.Command, now) is { } loss)
+        {
+            return By(loss);
+        }
+
         var lot = tender.Lots[id];
         return task.Command switch
         {
             "submit_bid" or "confirm_amendment" => Before(notice.Schedule.SaleFrom, TenderRefusal.SaleNotBegun),
             "begin_opening" when TenderOutages.IsDeadlineHeld(tender) => By(TenderRefusal.DeadlineHeld),
             "begin_opening" => Before(task.Due, TenderRefusal.OpeningNotDue) ?? By(UpheldChallengeRules.Check(tender, lot)),
+            "confirm_opening" when LostDrawRules.IsUndecided(tender, lot) => By(TenderRefusal.LostDrawUndecided),
             "release_bid" when lot.Opening!.IsWindowOver(actor.Party, now) => By(TenderRefusal.WindowOver),
             "close_window" => Of(tender, actor, new CloseWindow(id), now) is { } wait ? wait with { From = LastWindowEnd(lot, now) } : null,
             "publish_candidates" => By(AwardLifecycle.Check(tender, lot, AwardStep.Publish, now) ?? WinnerConfirmation.Check(tender, lot, actor, now)),

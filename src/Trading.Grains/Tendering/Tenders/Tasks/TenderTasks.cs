@@ -119,6 +119,7 @@ public static class TenderTasks
     [
         .. TasksForRole(tender, lot, actor, now),
         .. IncidentTasks.Of(tender, lot, actor, now),
+        .. LostDrawRules.TasksOf(tender, lot, actor.Role),
         .. InvitationRules.TasksOf(tender, lot, actor),
         .. SingleSourceRules.TasksOf(tender, lot, actor, now),
         .. ShortlistViews.TasksOf(tender, lot, actor, now),

@@ -86,6 +86,11 @@ export class SignedNote {
     return new SignedNote(note.slice(0, parting + 1), lines.map(parseSignature), note);
   }
 
+  /** The contents of the signature lines under a name, unchecked. */
+  public linesNamed(wanted: string): readonly Bytes[] {
+    return this.signatures.filter(({ name }) => name === wanted).map(({ value }) => value);
+  }
+
   /** Null if one of the keys signed and none of their signatures fails; signatures of other keys are passed over. */
   public check(...keys: readonly NoteKey[]): NoteFault | null {
     const text = utf8(this.text);

@@ -1,7 +1,8 @@
 // Receipts of every kind as people keep them: of bids, of offers and of any other act, one a file or many below each other.
-import { utf8 } from '../primitives/bytes';
+import { sameBytes, utf8 } from '../primitives/bytes';
 import type { PublicKey } from '../primitives/sm2';
 import { sm3, type Digest } from '../primitives/sm3';
+import { readOffer as readOfferText, type OfferRecord } from '../records/auctions';
 import { readActReceipt, readOfferReceipt } from '../records/kept';
 import type { RecordSubject } from '../records/manifest';
 import { LogProof, NoteKey, proof_line, SignedNote, type NoteFault } from './note';
@@ -12,6 +13,9 @@ const offers_key_name = 'offers';
 
 /** The name under which the centre binds a withdrawal's receipt to its bidder and lot. */
 const withdrawal_key_name = 'withdrawal';
+
+/** The name of the line in which an offer's receipt carries the offer. */
+const offer_line_name = 'offer-text';
 
 export interface KeptReceipt {
   /** Of what it is, as a record's manifest says it. */
@@ -30,6 +34,8 @@ export interface KeptReceipt {
   readonly check: (centre: PublicKey) => NoteFault | null;
   /** Null if the log has its leaf, as far as the receipt says so. */
   readonly checkProof: (log: NoteKey) => NoteFault | null;
+  /** The offer that the receipt carries; absent if it carries none. */
+  readonly stated?: OfferRecord;
   /** Whether the centre issued it for this bidder's withdrawal from this lot; absent for a bid or an offer. */
   readonly isWithdrawalOf?: (lot: string, bidder: string, centre: PublicKey) => boolean;
 }
@@ -65,7 +71,9 @@ function readOffer(text: string): KeptReceipt {
   const parting = text.indexOf(`\n\n${proof_line}\n`);
   const body = text.slice(0, parting + 1);
   const [record, proof] = [readOfferReceipt(body), LogProof.parse(text.slice(parting + 2))];
+  const stated = proof.note.linesNamed(offer_line_name).find((line) => sameBytes(sm3(line), record.offer));
   return {
+    ...(stated === undefined ? {} : { stated: readOfferText(new TextDecoder().decode(stated)) }),
     subject: 'auction', id: record.auction, received: record.received, event: record.event, leafSalt: null, offer: record.offer, bid: null,
     check: (centre) => proof.check(sm3(utf8(body)), new NoteKey(offers_key_name, centre)), checkProof: () => null,
   };

@@ -1,4 +1,5 @@
 // What is checked of an auction's record beside the first twelve and the signatures: every offer by the rules, the lottery, the result.
+import type { KeptReceipt } from '../log/receipts';
 import { sameBytes } from '../primitives/bytes';
 import { sm3 } from '../primitives/sm3';
 import { drawPlaces, drawSeed } from '../draws/draw-core';
@@ -14,6 +15,7 @@ import { termsAreSigned } from './consent-checks';
 import { expect, found, held } from './finding';
 import { checkGoingOn, checkOffer, isReverse } from './offer-rules';
 import { recordPaths } from './opened-record';
+import { checkLost, checkRestoredOffer } from './restored-offers';
 import { signaturesHold } from './signatures';
 import { totalOf, type PriceBasis } from './total-price';
 
@@ -36,11 +38,14 @@ export const auctionChecks: Checks = {
   offers: async ({ record }) => {
     const parts = await record.privateParts();
     let proposal: SaidAct | null = null;
+    const restored: KeptReceipt[] = [];
     const { height } = await playAuction(record, (before, act) => {
       if (act.event.type === 'offer_accepted') {
         const part = parts.get(act.event.version);
         expect(part !== undefined, `事件 ${act.event.version}：没有签名的报价书`, `event ${act.event.version}: its signed offer is missing`);
         checkOffer(before, act, part.signed('statement'));
+      } else if (act.event.type === 'offer_restored') {
+        restored.push(checkRestoredOffer(before, act));
       } else if (act.event.type === 'bidder_went_on') {
         checkGoingOn(before, act);
       } else if (act.event.type === 'offer_void_proposed') {
@@ -56,6 +61,7 @@ export const auctionChecks: Checks = {
         proposal = null;
       }
     });
+    await checkLost(record, restored);
     return height === 0
       ? found('none', '没有人报价', 'no offer was made in the auction')
       : held(`${height} 次报价逐一重算`, `${height} offers, each checked against the rules`);

@@ -70,6 +70,9 @@ export class AuctionStory {
 
   private readonly offers: TopOffer[] = [];
 
+  /** The bidders whose only offers were lost, and outbid when they were restored. */
+  private readonly outbid: number[] = [];
+
   /** @param hasStandingOffers Whether the auction was announced under the rules in which the leader need not confirm. */
   public constructor(public readonly id: string, public terms: JsonFields, public readonly hasStandingOffers: boolean) {
     this.moments = this.published();
@@ -152,6 +155,9 @@ export class AuctionStory {
         break;
       case 'offer_accepted':
         this.climb(body, now);
+        break;
+      case 'offer_restored':
+        this.restore(body);
         break;
       case 'bidder_went_on':
         this.goingOn.add(body.number('number'));
@@ -238,10 +244,28 @@ export class AuctionStory {
     }
   }
 
+  private restore(offer: JsonFields): void {
+    const number = offer.number('number');
+    this.change(offer, { hasOffered: true });
+    if (!offer.flag('leads')) {
+      this.outbid.push(number);
+      return;
+    }
+
+    this.top = {
+      number, price: offer.number('price'), quantity: offer.has('quantity') ? offer.number('quantity') : null,
+      isOfListing: !offer.has('moments'), at: offer.time('received_at'),
+    };
+    this.height = this.offers.push(this.top);
+    this.incumbent = number;
+    this.moments = offer.has('moments') ? momentsOf(offer.one('moments')) : this.moments;
+    this.goingOn = offer.has('going_on') ? new Set(offer.numbers('going_on')) : this.goingOn;
+  }
+
   private voidFrom(voided: JsonFields): void {
     this.offers.splice(voided.number('height') - 1);
     [this.top, this.height] = [this.offers.at(-1) ?? null, this.offers.length];
-    const numbers = new Set(this.offers.map(({ number }) => number));
+    const numbers = new Set([...this.offers.map(({ number }) => number), ...this.outbid]);
     for (const [number, bidder] of this.bidders) {
       bidder.hasOffered = numbers.has(number);
     }

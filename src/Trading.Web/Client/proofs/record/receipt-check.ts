@@ -6,7 +6,10 @@ import { readSubmit } from '../records/bidding';
 import { expect, held, type Finding } from './finding';
 import type { OpenedRecord } from './opened-record';
 import { isMadeUpFor, isSignedByCentre } from './restored-acts';
+import { isOfferMadeUpFor } from './restored-offers';
 import type { ShownEvent } from './shown-event';
+
+const madeUpFor: Readonly<Partial<Record<string, typeof isMadeUpFor>>> = { tender: isMadeUpFor, auction: isOfferMadeUpFor };
 
 /** A file of receipts: one, or many of which those of this record count. Throws a CheckFault with the first difference. */
 export async function receiptsFinding(record: OpenedRecord, text: string): Promise<Finding> {
@@ -41,7 +44,7 @@ async function receiptFinding(record: OpenedRecord, receipt: KeptReceipt): Promi
   }
 
   const event = (await record.events()).find((one) => sameBytes(one.digest, digest));
-  if (event === undefined && subject === 'tender' && await isMadeUpFor(record, receipt)) {
+  if (event === undefined && await madeUpFor[subject]?.(record, receipt) === true) {
     return held(
       '由本中心签发，所指的操作丢失后已凭回执恢复或者被取代',
       'signed by the centre that issued this archive, for an action lost in a database restore and later restored or superseded');

@@ -43,6 +43,8 @@ internal static class GoldenTenderSamples
         new DeadlineKept("中断短暂，未影响投标") { At = _at, By = _host with { Role = Role.Tenderee } },
         new TenderResumptionAnnounced(_at.AddHours(1), [new(TestTenderTerms.Lot, StoppedClock.Publicity, _at.AddDays(4))]) { At = _at, By = _host },
         new LostPeriodDecided(_at, _at.AddHours(4), "磁盘损坏属实", AllowsExtension: false) { At = _at, By = _host with { Role = Role.Supervisor } },
+        new LostDrawNoted(TestTenderTerms.Lot, Rational.Parse("0.03"), null) { At = _at, By = _host },
+        new LostDrawDecided(TestTenderTerms.Lot, KeepsEarlier: true, "已核对录像", "3%") { At = _at, By = _host with { Role = Role.Supervisor } },
         new OpeningSuspended(TestTenderTerms.Lot) { At = _at, By = Actor.Platform },
         new OpeningResumed(TestTenderTerms.Lot, _at.AddHours(-1)) { At = _at, By = Actor.Platform },
         new StopLifted(
@@ -274,6 +276,8 @@ internal static class GoldenTenderSamples
         new KeepDeadline("理由"),
         new AnnounceTenderResumption(_at),
         new DecideLostPeriod(_at, IsConfirmed: true, "理由"),
+        new NoteLostDraw(TestTenderTerms.Lot, "3%"),
+        new DecideLostDraw(TestTenderTerms.Lot, KeepsEarlier: false, "理由"),
         new AnnounceSiteVisit(TestTenderTerms.Lot, _at, "工地南门", "请自备安全帽"),
         new RecordSiteVisit(TestTenderTerms.Lot, 1, "已查看进场道路"),
         new NoteSiteAttendance(TestTenderTerms.Lot, 1, "测试甲"),
