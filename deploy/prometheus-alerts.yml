@@ -1,4 +1,4 @@
-# Alert rules for a scrape job named "trading". docs/operations/monitoring.md explains each component.
+# Alert rules for a scrape job named "trading". docs/operations/recovery.md says what to do for each component.
 groups:
   - name: trading
     rules:
