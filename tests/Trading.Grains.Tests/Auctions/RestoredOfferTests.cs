@@ -111,7 +111,8 @@ public sealed class RestoredOfferTests
     public async Task The_archive_verifies_with_the_restored_and_the_outbid_receipt_but_not_with_a_higher_one()
     {
         var receipt = ReceiptOf(1, 7_000_000);
-        var sold = Sell(Restore(Pause(Signed(Listed(), Moments.Listing.AddHours(3)), Next), receipt, Next).When(BySupervisor(new ResumeAuction(), Next)));
+        var paused = Pause(Signed(Listed(law: LawInForce.OfRelease), Moments.Listing.AddHours(3)), Next);
+        var sold = Sell(Restore(paused, receipt, Next).When(BySupervisor(new ResumeAuction(), Next)));
 
         await AssertVerifies(sold);
         using var archive = ArchiveKinds.Open(new MemoryStream(new AuctionArchiveFixture(sold).Write(restricted: false)));

@@ -296,9 +296,8 @@ public abstract class BackupTests : IDisposable
 
         await checker.Run(default);
         Assert.Equal(digests.ToHashSet(), ActivatorUtilities.CreateInstance<DocumentIntegrityScanner>(node.Services).Damaged.ToHashSet());
-        Assert.Equal(
-            HealthStatus.Degraded,
-            (await new DocumentsHealthCheck(store, checker, new DocumentOptions()).CheckHealthAsync(new())).Status);
+        var health = await new DocumentsHealthCheck(store, checker, new DocumentOptions()).CheckHealthAsync(new());
+        Assert.Equal((HealthStatus.Degraded, HealthCause.Damaged), (health.Status, health.Data.Values.Single()));
         Assert.Equal(digests.ToHashSet(), CentreBackup.Make(options, _folder.File("later"), TimeProvider.System).Lost.ToHashSet());
         Assert.Equal([false, false, false, false], (await DamagedFileRepair.Run(options, _folder.File("later"))).Select(one => one.IsRepaired));
 

@@ -72,7 +72,7 @@ public sealed class ProvenTenderLossTests
 
     [Fact]
     public void A_finished_tender_is_not_held() =>
-        Assert.Empty(Replayed(Recorded).Then(Actor.Platform, new InterruptTender(Period)));
+        Assert.Empty(Recorded.Then(Actor.Platform, new InterruptTender(Period)));
 
     [Theory]
     [InlineData(true, Attribution.Platform)]
