@@ -1,5 +1,6 @@
 using Trading.Application.Pipeline;
 using Trading.Grains.Ledgers;
+using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 
 namespace Trading.Application.Deposits;
