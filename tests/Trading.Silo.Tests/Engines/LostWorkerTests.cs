@@ -29,7 +29,7 @@ public sealed class LostWorkerTests : IDisposable
     }
 
     [StoreFact]
-    public async Task A_new_leader_does_not_wait_for_a_worker_that_has_been_silent_for_fifteen_seconds()
+    public async Task A_new_leader_evicts_a_worker_that_has_been_silent_for_fifteen_seconds()
     {
         using (var leader = await StartLeader())
         {
@@ -46,10 +46,11 @@ public sealed class LostWorkerTests : IDisposable
                 "update silo set started_at = started_at - interval '16 s', alive_at = alive_at - interval '16 s'"));
         }
 
-        // A leader that had to reach the worker would give up, and fail to start.
-        using var next = await StartLeader();
+        // With Orleans' default heartbeat, the worker would count as alive for 90 seconds and this start would fail.
+        using var next = await TestNode.StartReachable(services => services.AddTradingSilo(Options)
+            .Configure<ClusterMembershipOptions>(options => options.MaxJoinAttemptTime = TimeSpan.FromSeconds(50)));
 
-        Assert.Equal(2, CountActive(next));
+        Assert.Equal(1, CountActive(next));
         await next.StopAsync();
     }
 
@@ -96,8 +97,7 @@ public sealed class LostWorkerTests : IDisposable
     private Task<IHost> Start(Action<IServiceCollection> add) => TestNode.StartReachable(services =>
     {
         add(services);
-        services.Configure<ClusterMembershipOptions>(options =>
-            (options.LivenessEnabled, options.MaxJoinAttemptTime) = (false, TimeSpan.FromSeconds(5)));
+        services.Configure<ClusterMembershipOptions>(options => options.LivenessEnabled = false);
         var inner = new IPEndPoint(IPAddress.Loopback, TestNode.FreePort());
         var link = new FaultyLink(new IPEndPoint(IPAddress.Loopback, 0), () => inner);
         _links.Add(link);

@@ -51,13 +51,13 @@ public abstract class RollbackGuardTests : IDisposable
     public async Task A_running_node_stops_writing_when_its_journal_shrinks()
     {
         using var node = await Seed();
+        var health = node.Services.GetRequiredService<HealthMonitor>();
         Assert.Equal(HealthStatus.Healthy, await HealthOf(node));
         Change(SqlJournal.Store, LoseEvent);
 
         await AssertRolledBack(() => Append(node));
         await AssertRolledBack(() => Publish(node));
         await AssertRolledBack(() => HealthOf(node));
-        var health = node.Services.GetRequiredService<HealthMonitor>();
         await health.Refresh(default);
         Assert.Equal(HealthCause.RolledBack, health.GetHealth().Causes[HealthComponent.Journal]);
     }
