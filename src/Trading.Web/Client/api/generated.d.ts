@@ -205,6 +205,13 @@ export interface components {
             readonly text: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly AnswerHold: {
+            readonly number: number;
+            readonly is_approved: boolean;
+            readonly reason: string;
+            readonly decision?: string;
+            readonly lot: components["schemas"]["LotId"];
+        };
         readonly AnswerInvitation: {
             readonly accepts: boolean;
             readonly lot: components["schemas"]["LotId"];
@@ -230,6 +237,11 @@ export interface components {
             readonly until: components["schemas"]["Day"];
             readonly agrees: boolean;
             readonly lot: components["schemas"]["LotId"];
+        };
+        readonly AnswerWaiver: {
+            readonly party: components["schemas"]["PartyId"];
+            readonly is_approved: boolean;
+            readonly reason: string;
         };
         readonly AppealAgency: {
             readonly party: components["schemas"]["PartyId"];
@@ -625,6 +637,10 @@ export interface components {
             readonly notice: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly CheckEntry: {
+            readonly number: number;
+            readonly is_confirmed: boolean;
+        };
         readonly CheckIn: {
             readonly place: number;
             readonly kind: components["schemas"]["CheckInKind"];
@@ -787,6 +803,12 @@ export interface components {
         readonly ConfirmDemonstration: {
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly ConfirmDeposit: {
+            readonly party: components["schemas"]["PartyId"];
+            readonly amount: components["schemas"]["Money"];
+            readonly reference: string;
+            readonly is_confirmed: boolean;
+        };
         readonly ConfirmHolidays: {
             readonly number: number;
         };
@@ -932,6 +954,7 @@ export interface components {
         readonly CoverPage: {
             readonly page: components["schemas"]["CoveredPage"];
             readonly reason: string;
+            readonly is_unreadable?: boolean;
             readonly lot: components["schemas"]["LotId"];
         };
         readonly CoveredPage: {
@@ -1029,6 +1052,12 @@ export interface components {
             readonly reason: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly DecideLostDraw: {
+            readonly keeps_earlier: boolean;
+            readonly reason: string;
+            readonly earlier?: string;
+            readonly lot: components["schemas"]["LotId"];
+        };
         readonly DecideLostPeriod: {
             readonly until: components["schemas"]["Time"];
             readonly is_confirmed: boolean;
@@ -1108,6 +1137,9 @@ export interface components {
         };
         readonly DismissCard: {
             readonly reason: string;
+        };
+        readonly DisputeRefusal: {
+            readonly refusal: string;
         };
         /** @enum {string} */
         readonly DossierFolder: "plan" | "notices" | "documents" | "bids" | "opening" | "evaluation" | "award" | "contract" | "bonds" | "cards" | "credit" | "supervision" | "sources" | "recordings" | "proof";
@@ -1221,6 +1253,7 @@ export interface components {
             readonly place: number;
             readonly answer: components["schemas"]["SeatAnswer"];
             readonly reason?: string;
+            readonly sits_elsewhere?: boolean;
         } | {
             /** @enum {string} */
             readonly type: "note_dismissed";
@@ -1491,6 +1524,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1502,6 +1536,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1512,6 +1547,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1523,6 +1559,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1536,6 +1573,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1550,6 +1588,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1558,6 +1597,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         } | {
@@ -1569,6 +1609,7 @@ export interface components {
             readonly transaction: components["schemas"]["ScoringKind"];
             readonly corrections?: readonly components["schemas"]["CorrectionRule"][];
             readonly mismatch?: components["schemas"]["Mismatch"];
+            readonly answers_move_benchmark?: boolean;
             readonly abnormally_low?: components["schemas"]["AbnormallyLow"];
             readonly cost_review?: components["schemas"]["CostReview"];
         };
@@ -1642,6 +1683,7 @@ export interface components {
             readonly opinions?: readonly components["schemas"]["CandidateOpinion"][];
             readonly ties?: components["schemas"]["TieChoice"];
             readonly alerts?: readonly components["schemas"]["ExternalAlert"][];
+            readonly unsecured?: readonly components["schemas"]["PartyId"][];
             readonly lot: components["schemas"]["LotId"];
         };
         readonly FindScoreAbnormal: {
@@ -1674,6 +1716,7 @@ export interface components {
             readonly grounds: readonly components["schemas"]["CheckedGround"][];
             readonly is_awaited: boolean;
             readonly needs_hearing?: boolean;
+            readonly held_until?: components["schemas"]["Day"];
         };
         readonly FormAwardPanel: {
             readonly members: readonly components["schemas"]["PanelMember"][];
@@ -1687,6 +1730,7 @@ export interface components {
             readonly attestation_certificate: string;
             readonly supervisor_certificate: string;
             readonly appointed?: string;
+            readonly ground?: string;
         };
         readonly FormulaDraw: {
             readonly name: string;
@@ -2062,6 +2106,7 @@ export interface components {
             readonly place: number;
             readonly answer: components["schemas"]["SeatAnswer"];
             readonly reason?: string;
+            readonly sits_elsewhere?: boolean;
         };
         readonly NoteContract: {
             readonly day: components["schemas"]["Day"];
@@ -2101,6 +2146,10 @@ export interface components {
             readonly number: number;
             readonly step: components["schemas"]["LetterStep"];
             readonly text?: string;
+        };
+        readonly NoteLostDraw: {
+            readonly values: string;
+            readonly lot: components["schemas"]["LotId"];
         };
         readonly NotePayment: {
             readonly number: number;
@@ -2496,6 +2545,9 @@ export interface components {
         };
         readonly PresentCertificate: {
             readonly certificate: string;
+        };
+        readonly PresentReceiptRequest: {
+            readonly receipt: string;
         };
         readonly PresentedReceipt: {
             readonly text: string;
@@ -2933,6 +2985,7 @@ export interface components {
             readonly reason: string;
             readonly drawn?: readonly components["schemas"]["Digest"][];
             readonly blinding?: components["schemas"]["Digest"];
+            readonly ground?: string;
             readonly lot: components["schemas"]["LotId"];
         };
         /** @enum {string} */
@@ -2998,11 +3051,13 @@ export interface components {
             readonly answer_exit: components["schemas"]["AnswerExit"];
             readonly answer_finding: components["schemas"]["AnswerFinding"];
             readonly answer_hearing: components["schemas"]["AnswerHearing"];
+            readonly answer_hold: components["schemas"]["AnswerHold"];
             readonly answer_invitation: components["schemas"]["AnswerInvitation"];
             readonly answer_objection: components["schemas"]["AnswerObjection"];
             readonly answer_payment: components["schemas"]["AnswerPayment"];
             readonly answer_round: components["schemas"]["AnswerRound"];
             readonly answer_validity_extension: components["schemas"]["AnswerValidityExtension"];
+            readonly answer_waiver: components["schemas"]["AnswerWaiver"];
             readonly appeal_agency: components["schemas"]["AppealAgency"];
             readonly appeal_assessment: components["schemas"]["AppealAssessment"];
             readonly appeal_penalty: components["schemas"]["AppealPenalty"];
@@ -3043,6 +3098,7 @@ export interface components {
             readonly change_contact: components["schemas"]["ChangeContact"];
             readonly change_fields: components["schemas"]["ChangeFields"];
             readonly change_method: components["schemas"]["ChangeMethod"];
+            readonly check_entry: components["schemas"]["CheckEntry"];
             readonly check_in: components["schemas"]["CheckIn"];
             readonly check_qualifications: components["schemas"]["CheckQualifications"];
             readonly choose_agency: components["schemas"]["ChooseAgency"];
@@ -3065,6 +3121,7 @@ export interface components {
             readonly confirm_cover: components["schemas"]["ConfirmCover"];
             readonly confirm_custodian_key: components["schemas"]["ConfirmCustodianKeyRequest"];
             readonly confirm_demonstration: components["schemas"]["ConfirmDemonstration"];
+            readonly confirm_deposit: components["schemas"]["ConfirmDeposit"];
             readonly confirm_holidays: components["schemas"]["ConfirmHolidays"];
             readonly confirm_hour: components["schemas"]["ConfirmHour"];
             readonly confirm_opening: components["schemas"]["ConfirmOpening"];
@@ -3091,6 +3148,7 @@ export interface components {
             readonly decide_failure: components["schemas"]["DecideFailure"];
             readonly decide_forfeiture: components["schemas"]["DecideForfeiture"];
             readonly decide_hearing: components["schemas"]["DecideHearing"];
+            readonly decide_lost_draw: components["schemas"]["DecideLostDraw"];
             readonly decide_lost_period: components["schemas"]["DecideLostPeriod"];
             readonly decide_outage: components["schemas"]["DecideOutage"];
             readonly decide_penalty_appeal: components["schemas"]["DecidePenaltyAppeal"];
@@ -3102,6 +3160,7 @@ export interface components {
             readonly discard_draft: components["schemas"]["DiscardDraft"];
             readonly discharge_person: components["schemas"]["DischargePerson"];
             readonly dismiss_card: components["schemas"]["DismissCard"];
+            readonly dispute_refusal: components["schemas"]["DisputeRefusal"];
             readonly draft_contract: components["schemas"]["DraftContract"];
             readonly draft_office_scores: components["schemas"]["DraftOfficeScoresRequest"];
             readonly draft_paper: components["schemas"]["DraftPaper"];
@@ -3185,6 +3244,7 @@ export interface components {
             readonly note_inquiry: components["schemas"]["NoteInquiryRequest"];
             readonly note_invoice: components["schemas"]["NoteInvoice"];
             readonly note_letter: components["schemas"]["NoteLetter"];
+            readonly note_lost_draw: components["schemas"]["NoteLostDraw"];
             readonly note_payment: components["schemas"]["NotePayment"];
             readonly note_price_paid: components["schemas"]["NotePricePaid"];
             readonly note_reevaluation_report: components["schemas"]["NoteReevaluationReport"];
@@ -3229,6 +3289,7 @@ export interface components {
             readonly prepare_award: components["schemas"]["PrepareAward"];
             readonly prepare_refunds: components["schemas"]["PrepareRefundsRequest"];
             readonly present_certificate: components["schemas"]["PresentCertificate"];
+            readonly present_receipt: components["schemas"]["PresentReceiptRequest"];
             readonly print_selection_letter: components["schemas"]["PrintSelectionLetter"];
             readonly print_sheet: components["schemas"]["PrintSheet"];
             readonly propose_change: components["schemas"]["ProposeChange"];
@@ -3311,6 +3372,7 @@ export interface components {
             readonly review_buyer: components["schemas"]["ReviewBuyer"];
             readonly review_card: components["schemas"]["ReviewCard"];
             readonly review_deduction: components["schemas"]["ReviewDeduction"];
+            readonly review_loss: components["schemas"]["ReviewLoss"];
             readonly review_paper: components["schemas"]["ReviewPaper"];
             readonly revise_duties: components["schemas"]["ReviseDuties"];
             readonly revoke_certificate: components["schemas"]["RevokeCertificate"];
@@ -3362,6 +3424,7 @@ export interface components {
             readonly succeed_key: components["schemas"]["SucceedKeyRequest"];
             readonly summarise_framework: components["schemas"]["SummariseFramework"];
             readonly supplement_framework: components["schemas"]["FrameworkSupplement"];
+            readonly support_motion: components["schemas"]["SupportMotion"];
             readonly suspend_agency: components["schemas"]["SuspendAgency"];
             readonly suspend_expert: components["schemas"]["SuspendExpert"];
             readonly take_card_to_pool: components["schemas"]["TakeCardToPool"];
@@ -3462,6 +3525,11 @@ export interface components {
             readonly en?: string;
             readonly requirement?: string;
             readonly requirement_en?: string;
+        };
+        readonly ReviewLoss: {
+            readonly number: number;
+            readonly acts: number;
+            readonly reason: string;
         };
         readonly ReviewPaper: {
             readonly number: number;
@@ -3665,10 +3733,12 @@ export interface components {
             readonly until: components["schemas"]["Time"];
             readonly reason?: string;
             readonly is_restore?: boolean;
+            readonly is_proven?: boolean;
         };
         readonly SetOffDeposit: {
             readonly party: components["schemas"]["PartyId"];
             readonly amount?: components["schemas"]["Money"];
+            readonly is_unproven?: boolean;
         };
         readonly SharedNotice: {
             readonly number: string;
@@ -3901,6 +3971,11 @@ export interface components {
             readonly has_supplement: boolean;
             readonly missing: number;
             readonly missing_by_part: readonly number[];
+        };
+        readonly SupportMotion: {
+            readonly motion: string;
+            readonly reason: string;
+            readonly lot: components["schemas"]["LotId"];
         };
         readonly SuspendAgency: {
             readonly party: components["schemas"]["PartyId"];
