@@ -225,6 +225,9 @@ internal readonly struct RuleSwitches(int? revision)
     /// <summary>At registration: the tender document says that a bidder's answer does not move the benchmark.</summary>
     public bool StatesKeptBenchmark => revision >= 13;
 
+    /// <summary>A lost period that the supervisor rejected excuses no bidder for leaving its bid sealed.</summary>
+    public bool RejectedLossExcusesNobody => revision >= 13;
+
     /// <summary>A forfeitable deposit that the tenderee releases waits for the supervisor's answer.</summary>
     public bool HoldsWaivedDeposits => revision >= 13;
 

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Trading.Grains.House;
 using Trading.Grains.Journal;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
@@ -50,12 +51,15 @@ public abstract class RollbackGuardTests : IDisposable
     public async Task A_running_node_stops_writing_when_its_journal_shrinks()
     {
         using var node = await Seed();
+        var health = node.Services.GetRequiredService<HealthMonitor>();
         Assert.Equal(HealthStatus.Healthy, await HealthOf(node));
         Change(SqlJournal.Store, LoseEvent);
 
         await AssertRolledBack(() => Append(node));
         await AssertRolledBack(() => Publish(node));
         await AssertRolledBack(() => HealthOf(node));
+        await health.Refresh(default);
+        Assert.Equal(HealthCause.RolledBack, health.GetHealth().Causes[HealthComponent.Journal]);
     }
 
     [StoreFact]

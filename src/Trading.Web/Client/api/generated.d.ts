@@ -1052,6 +1052,12 @@ export interface components {
             readonly reason: string;
             readonly lot: components["schemas"]["LotId"];
         };
+        readonly DecideLostDraw: {
+            readonly keeps_earlier: boolean;
+            readonly reason: string;
+            readonly earlier?: string;
+            readonly lot: components["schemas"]["LotId"];
+        };
         readonly DecideLostPeriod: {
             readonly until: components["schemas"]["Time"];
             readonly is_confirmed: boolean;
@@ -2141,6 +2147,10 @@ export interface components {
             readonly step: components["schemas"]["LetterStep"];
             readonly text?: string;
         };
+        readonly NoteLostDraw: {
+            readonly values: string;
+            readonly lot: components["schemas"]["LotId"];
+        };
         readonly NotePayment: {
             readonly number: number;
             readonly amount: components["schemas"]["Money"];
@@ -2535,6 +2545,9 @@ export interface components {
         };
         readonly PresentCertificate: {
             readonly certificate: string;
+        };
+        readonly PresentReceiptRequest: {
+            readonly receipt: string;
         };
         readonly PresentedReceipt: {
             readonly text: string;
@@ -3135,6 +3148,7 @@ export interface components {
             readonly decide_failure: components["schemas"]["DecideFailure"];
             readonly decide_forfeiture: components["schemas"]["DecideForfeiture"];
             readonly decide_hearing: components["schemas"]["DecideHearing"];
+            readonly decide_lost_draw: components["schemas"]["DecideLostDraw"];
             readonly decide_lost_period: components["schemas"]["DecideLostPeriod"];
             readonly decide_outage: components["schemas"]["DecideOutage"];
             readonly decide_penalty_appeal: components["schemas"]["DecidePenaltyAppeal"];
@@ -3230,6 +3244,7 @@ export interface components {
             readonly note_inquiry: components["schemas"]["NoteInquiryRequest"];
             readonly note_invoice: components["schemas"]["NoteInvoice"];
             readonly note_letter: components["schemas"]["NoteLetter"];
+            readonly note_lost_draw: components["schemas"]["NoteLostDraw"];
             readonly note_payment: components["schemas"]["NotePayment"];
             readonly note_price_paid: components["schemas"]["NotePricePaid"];
             readonly note_reevaluation_report: components["schemas"]["NoteReevaluationReport"];
@@ -3274,6 +3289,7 @@ export interface components {
             readonly prepare_award: components["schemas"]["PrepareAward"];
             readonly prepare_refunds: components["schemas"]["PrepareRefundsRequest"];
             readonly present_certificate: components["schemas"]["PresentCertificate"];
+            readonly present_receipt: components["schemas"]["PresentReceiptRequest"];
             readonly print_selection_letter: components["schemas"]["PrintSelectionLetter"];
             readonly print_sheet: components["schemas"]["PrintSheet"];
             readonly propose_change: components["schemas"]["ProposeChange"];
@@ -3356,6 +3372,7 @@ export interface components {
             readonly review_buyer: components["schemas"]["ReviewBuyer"];
             readonly review_card: components["schemas"]["ReviewCard"];
             readonly review_deduction: components["schemas"]["ReviewDeduction"];
+            readonly review_loss: components["schemas"]["ReviewLoss"];
             readonly review_paper: components["schemas"]["ReviewPaper"];
             readonly revise_duties: components["schemas"]["ReviseDuties"];
             readonly revoke_certificate: components["schemas"]["RevokeCertificate"];
@@ -3508,6 +3525,11 @@ export interface components {
             readonly en?: string;
             readonly requirement?: string;
             readonly requirement_en?: string;
+        };
+        readonly ReviewLoss: {
+            readonly number: number;
+            readonly acts: number;
+            readonly reason: string;
         };
         readonly ReviewPaper: {
             readonly number: number;
@@ -3711,6 +3733,7 @@ export interface components {
             readonly until: components["schemas"]["Time"];
             readonly reason?: string;
             readonly is_restore?: boolean;
+            readonly is_proven?: boolean;
         };
         readonly SetOffDeposit: {
             readonly party: components["schemas"]["PartyId"];
