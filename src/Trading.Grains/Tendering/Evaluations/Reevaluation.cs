@@ -34,6 +34,9 @@ public sealed record FormerEvaluation(Evaluation? Evaluation, ReevaluationOrder 
     /// <summary>Whether the result of the superseded evaluation had been published.</summary>
     public bool WasAnnounced { get; init; }
 
+    /// <summary>True if the tenderee or agency gave the order without a decision of the authority; otherwise null.</summary>
+    public bool? IsUnsupervised { get; init; }
+
     /// <summary>Whether the outcome of the re-evaluation was reported to the finance department.</summary>
     public bool IsReported { get; init; }
 }
@@ -57,10 +60,14 @@ public sealed record FormerCommittee(ImmutableArray<CommitteeMember> Members, bo
 internal static class ReevaluationRules
 {
     /// <summary>Resets the lot to await the re-evaluation's committee.</summary>
-    public static Lot Begin(Lot lot, ReevaluationOrder order, DateTimeOffset at) => lot with
+    public static Lot Begin(Lot lot, ReevaluationOrder order, DateTimeOffset at, bool isUnsupervised) => lot with
     {
         Stage = LotStage.Evaluating,
-        Former = lot.Former.Add(new FormerEvaluation(lot.Evaluation, order, at) { WasAnnounced = lot.Award.Published is not null }),
+        Former = lot.Former.Add(new FormerEvaluation(lot.Evaluation, order, at)
+        {
+            WasAnnounced = lot.Award.Published is not null,
+            IsUnsupervised = isUnsupervised && lot.Evaluation is { Rules.HoldsDecisiveActs: true } ? true : null,
+        }),
         Evaluation = null,
         Withdrawals = Withdrawal.Append(lot, at, WithdrawalCause.Reevaluation, order.Reason),
         // Resets the award. If a tie-break draw was completed, the draw number advances so that the next draw does not

@@ -121,6 +121,33 @@ public sealed class HeldStepTests
         VerifyArchives(end.Play);
     }
 
+    [Theory]
+    [InlineData(false, 'B', Latest, true)]
+    [InlineData(false, 'A', Latest, false)]
+    [InlineData(true, 'B', Latest, false)]
+    [InlineData(false, 'B', 12, false)]
+    public void The_tenderees_own_reevaluation_is_held_if_another_bid_comes_first(bool isOrdered, char favoured, int edition, bool isHeld)
+    {
+        var first = Favour(Begin(Steps(ByScores), edition), 'A');
+
+        var second = Reevaluate(first, isOrdered ? Supervisor : ShortlistScenarios.Tenderee, favoured, edition);
+
+        Assert.Equal(isHeld ? [Party('A')] : [], second.Lot.Holds.Select(one => one.Held.Acts.Single().Without!.Value[0].Bidder));
+        VerifyArchives(second.Play);
+    }
+
+    [Fact]
+    public void A_second_reevaluation_does_not_cover_up_the_first_and_an_objection_calls_a_new_committee()
+    {
+        var held = Reevaluate(Favour(Begin(Steps(ByScores)), 'A'), ShortlistScenarios.Tenderee, 'B');
+        var expired = held with { Play = held.Play.At(HoldRules.ViewFor(held.Play.State, Supervisor)!.Value[0].Until!.Value) };
+
+        var again = Reevaluate(expired, ShortlistScenarios.Tenderee, 'B');
+
+        Assert.Equal("reevaluated 1", again.Lot.Holds[1].Held.Acts.Single().Id);
+        Assert.True(again.When(Supervisor, Objection with { Number = 2 }).Lot.Former[^1].Order.IsNew);
+    }
+
     [Fact]
     public void A_red_warning_that_the_award_ends_is_recorded()
     {
@@ -199,6 +226,15 @@ public sealed class HeldStepTests
         .DeclareAndElectChair().SubmitReview().EndReview().CompleteReport();
 
     /// <summary>All bids score the same, so the cheapest, A, leads. Member 2 signs and is replaced.</summary>
+    private static CommitteeScenario Favour(CommitteeScenario begun, char favoured) => begun.SubmitReview().EndReview()
+        .ScoreAll((n, bidder, _) => (bidder == Party(favoured) ? 24 : 22) + (n / 10m)).CompleteReport();
+
+    private static CommitteeScenario Reevaluate(CommitteeScenario before, Actor by, char favoured, int edition = Latest)
+    {
+        var ordered = before.Play.When(by, new OrderReevaluation(before.Lot.Id, "marks", "复核"));
+        return Favour(CommitteeScenario.Form(ordered, isCleared: false, edition: edition).DeclareAndElectChair(), favoured);
+    }
+
     private static CommitteeScenario Replaced(char successorFavours, int edition = Latest) =>
         Begin(Steps(ByScores), edition).SubmitReview().EndReview().ScoreAll().SubmitReport().Sign(2)
             .Replace(2, CommitteeScenario.Reserves[0]).Declare(2).SubmitReview(2).EndReview()

@@ -93,7 +93,8 @@ public sealed record OrderReevaluation(LotId Lot, string Cause, string Reason, i
 [ReplayCheck("committee-seats")]
 public sealed record ReevaluationOrdered(LotId Lot, ReevaluationOrder Order) : CommitteeEvent(Lot)
 {
-    internal override Lot Evolve(Lot lot) => ReevaluationRules.Begin(lot, Order, At);
+    internal override Lot Evolve(Lot lot) =>
+        ReevaluationRules.Begin(lot, Order, At, isUnsupervised: By.Role != Role.Supervisor && Order.ReplacedAtLimit is null);
 
     internal override TenderCommand ToCommand(IReplayContext replay) =>
         Order.ReplacedAtLimit is null ? Order.ToCommand(Lot) : new PublishCandidates(Lot, At);

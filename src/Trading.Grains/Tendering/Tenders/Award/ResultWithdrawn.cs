@@ -15,8 +15,15 @@ public sealed record ResultWithdrawn(LotId Lot, ReevaluationOrder Order) : LotEv
     /// <summary>True if the only evidence for the withdrawal is the tenderee's statement; otherwise null.</summary>
     public bool? IsUnproven { get; init; }
 
-    internal override Lot Evolve(Lot lot) =>
-        ReevaluationRules.Begin(lot, Order, At) with { UnprovenSteps = IsUnproven == true ? lot.UnprovenSteps.Add(At) : lot.UnprovenSteps };
+    internal override Lot Evolve(Lot lot)
+    {
+        // The tenderee answers objections itself, so only a recorded decision on a complaint comes from the authority.
+        var isOrdered = By.Role == Role.Supervisor || (Order is { Decision: not null, Objection: null } && IsUnproven is null);
+        return ReevaluationRules.Begin(lot, Order, At, isUnsupervised: !isOrdered) with
+        {
+            UnprovenSteps = IsUnproven == true ? lot.UnprovenSteps.Add(At) : lot.UnprovenSteps,
+        };
+    }
 
     internal override TenderCommand ToCommand(IReplayContext replay) => Order.ToCommand(Lot);
 }

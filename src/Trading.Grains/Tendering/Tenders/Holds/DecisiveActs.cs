@@ -22,7 +22,7 @@ internal sealed class DecisiveActs(Tender tender, Lot lot, EvaluationResult repo
             .Select(one => new HeldPlace(one.Rank, new PartyId(one.Bid.Bidder), one.Bid.Price)),
     ];
 
-    public IEnumerable<HeldAct> Find() => Replacements().Concat(OfMembers()).Concat(Restored()).Concat(Deposits())
+    public IEnumerable<HeldAct> Find() => Reevaluations().Concat(Replacements()).Concat(OfMembers()).Concat(Restored()).Concat(Deposits())
         .Where(act => act.Without is not { } places || !FirstOf(places).SetEquals(FirstOf(PlacesOf(reported))));
 
     private static HashSet<PartyId> FirstOf(ImmutableArray<HeldPlace> places) =>
@@ -40,6 +40,20 @@ internal sealed class DecisiveActs(Tender tender, Lot lot, EvaluationResult repo
             return null;
         }
     }
+
+    /// <summary>Every order since the authority's last one counts, so that a second order cannot cover up the first.</summary>
+    private IEnumerable<HeldAct> Reevaluations() =>
+        from former in lot.Former.Index().Reverse()
+            .TakeWhile(one => one.Item.IsUnsupervised == true || one.Item.Order.ReplacedAtLimit is not null)
+        let before = former.Item.Evaluation?.Report?.Report.Result
+        where former.Item.IsUnsupervised == true && before is not null
+        select new HeldAct(
+            HeldActKind.Reevaluation, $"reevaluated {former.Index + 1}", null,
+            $"招标人或者代理机构自行组织了第 {former.Index + 1} 次重新评审：{former.Item.Order.Reason}",
+            $"The tenderee or agency ordered re-evaluation {former.Index + 1} on its own: {former.Item.Order.Reason}")
+        {
+            Without = PlacesOf(before),
+        };
 
     private IEnumerable<HeldAct> Replacements()
     {

@@ -29,6 +29,9 @@ public enum HeldActKind
 
     /// <summary>The first bid was passed although neither the ledger nor a majority's reasons show its deposit.</summary>
     Deposit,
+
+    /// <summary>The tenderee or agency ordered a re-evaluation without a decision of the authority.</summary>
+    Reevaluation,
 }
 
 /// <summary>One person's act that waits for the supervisor.</summary>
