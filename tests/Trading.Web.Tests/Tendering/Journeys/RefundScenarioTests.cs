@@ -37,7 +37,13 @@ public sealed class RefundScenarioTests
         await tenderee.Page.SetViewportSizeAsync(360, 800);
         await tenderee.AssertNoOverflow("tenderee-refunded-phone");
         Assert.Empty(tenderee.Errors);
-        Assert.DoesNotContain("距退还投标保证金期限的天数", await Page(scenario.Supervisor, "supervision"), StringComparison.Ordinal);
+
+        // The refund was late, so its red warning ends but stays on record for the supervisor to answer.
+        await host.WaitUntilIdle();
+        var wall = await Page(scenario.Supervisor, "api/supervision");
+        Assert.DoesNotContain("bond_refund_days_left", wall, StringComparison.Ordinal);
+        var recorded = await scenario.Supervisor.Client.Cards(TenderApiScenario.Id);
+        Assert.Contains(recorded.Cards, card => card.Row.Id == "bond_refund_days_left");
 
         using var closed = TenderArchive.Open(await award.Archive(isRestricted: false));
         Assert.Empty((await DemoRunnerTests.Verify(closed)).Where(result => result.IsFailed).Select(result => $"{result.Number} {result.Detail}"));
