@@ -183,6 +183,7 @@ internal sealed class InboxConsistencyMonitor(HashSet<string> leftUndone) : IDem
         /// </summary>
         public bool Completes(InboxItem item) => item.IsDoneBy(Command) && Path switch
         {
+            [_, "ledgers", var key, ..] when key == ILedgerGrain.KeyOf(item.Matter.Id) => true,
             [_, "ledgers", var key, ..] => item.Part is { } lot && key == ILedgerGrain.KeyOf(new TenderId(item.Matter.Id), new LotId(lot)),
             // The id of a new draw or framework agreement derives from its tender.
             [_, _, var draw, .., "open_draw"] => draw.StartsWith($"{item.Matter.Id}-E", StringComparison.Ordinal),
