@@ -93,7 +93,7 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
     public IEnumerable<(PartyId Party, Role By, DepositCommand Command)> RegisterCommands(DateTimeOffset now) =>
         ledger.Terms is not { Needed: var needed }
             ? []
-            : [.. BuildDepositCommands(needed, now), .. deposits.SelectMany(one => BuildOutflowCommands(one, needed))];
+            : [.. BuildWithdrawals(), .. BuildDepositCommands(needed, now), .. deposits.SelectMany(one => BuildOutflowCommands(one, needed))];
 
     private static Money Sum(IEnumerable<Payment> payments) => Money.Sum(payments.Select(payment => payment.Amount));
 
@@ -117,11 +117,19 @@ public sealed class DepositReconciliation(ImmutableArray<Deposit> deposits, Immu
         return shown > Money.Zero && (shown >= deposit.Amount || shown >= ledger.Terms?.Needed);
     }
 
+    /// <summary>An entry goes when its payment has gone to another party, so that the line counts once.</summary>
+    private IEnumerable<(PartyId, Role, DepositCommand)> BuildWithdrawals() =>
+        from entry in deposits
+        where entry.Status == DepositStatus.Held && LacksBankLine(entry) && PaymentsOf(entry).TrueForAll(one => one.Stage == PaymentStage.Held)
+        where ledger.Payments.Any(one => one.Party is { } owner && owner != entry.Party && entry.ReferencesPayment(one))
+        where ledger.EntriesToCheck.All(one => one.Party != entry.Party)
+        select (entry.Party, Role.Platform, (DepositCommand)new ConfirmDeposit(entry.Party, entry.Amount, entry.Reference, false));
+
     private IEnumerable<(PartyId, Role, DepositCommand)> BuildDepositCommands(Money needed, DateTimeOffset now)
     {
         // A late payment is entered with its time, because a pause or an amendment can still move the deadline.
         foreach (var (party, state, _, _) in ledger.Standings.Where(one =>
-            one.State is DepositState.Valid or DepositState.Undecided or DepositState.Late))
+            one is { State: DepositState.Valid or DepositState.Undecided or DepositState.Late, IsUnconfirmed: null }))
         {
             var held = ledger.Payments.Where(one => one.Party == party && !Settled.Contains(one.Id)
                 && one is { Stage: PaymentStage.Held, IsSpent: false, IsInterest: false }

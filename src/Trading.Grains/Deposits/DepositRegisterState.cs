@@ -14,12 +14,12 @@ public sealed record DepositRegisterState(string Key)
     /// <summary>Deposits by payer.</summary>
     public ImmutableDictionary<PartyId, Deposit> Deposits { get; init; } = ImmutableDictionary<PartyId, Deposit>.Empty;
 
-    /// <summary>Each entry as it was before one officer last replaced or changed it; null if none was.</summary>
+    /// <summary>Each entry as it was before its last replacement or change; null if there was none.</summary>
     public ImmutableDictionary<PartyId, Deposit>? Replaced { get; init; }
 
-    /// <summary>Remembers an entry that one officer is changing, so that striking out the change restores it.</summary>
+    /// <summary>Remembers a refunded entry, or one that an officer is changing, for <see cref="DepositStruckOut"/>.</summary>
     internal DepositRegisterState Remember(PartyId party, Actor? officer) =>
-        officer is not null && Deposits.GetValueOrDefault(party) is { AwaitsConfirmation: false } entry
+        Deposits.GetValueOrDefault(party) is { AwaitsConfirmation: false } entry && (officer is not null || entry.Returned is not null)
             ? this with { Replaced = (Replaced ?? ImmutableDictionary<PartyId, Deposit>.Empty).SetItem(party, entry) }
             : this;
 

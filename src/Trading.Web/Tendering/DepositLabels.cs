@@ -7,6 +7,7 @@ internal static class DepositLabels
 {
     public static string Of(DepositStanding standing) => standing switch
     {
+        { IsUnconfirmed: true, State: DepositState.Valid } => "待财务复核",
         { IsUnconfirmed: true } => "财务登记为无效，待复核",
         { IsAccountUnchecked: true } => "已到账，基本账户未核对",
         _ => Of(standing.State),

@@ -8,6 +8,9 @@ using static Trading.Grains.Tests.Ledgers.LedgerFixture;
 using Register = Trading.Grains.Tests.Support.DeciderScenario<
     Trading.Grains.Deposits.DepositRegisterState, Trading.Grains.Deposits.DepositCommand,
     Trading.Grains.Deposits.DepositEvent, Trading.Grains.Deposits.DepositRules>;
+using Story = Trading.Grains.Tests.Support.DeciderScenario<
+    Trading.Grains.Ledgers.Ledger, Trading.Grains.Ledgers.LedgerCommand,
+    Trading.Grains.Ledgers.LedgerEvent, Trading.Grains.Ledgers.LedgerRules>;
 
 namespace Trading.Grains.Tests.Deposits;
 
@@ -100,6 +103,23 @@ public sealed class ManualEntryTests
         Assert.True(Compare(followed, ledger).View().Agrees);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_reassigned_payment_gives_one_party_an_entry_and_moves_only_after_a_second_officers_check(bool isConfirmed)
+    {
+        var (paid, now) = (Paid("S1", InTime, A), Deadline.AddDays(-1));
+        var moved = paid.When(By(FirstOfficer, new AssignPayment("S1", B, PayerStanding.Own, "回单"), now));
+        Assert.True(DepositValidityRules.Of(moved.State, B).IsUnconfirmed);
+        var register = Follow(Follow(Register.Initial("A1"), paid.State), moved.State);
+        Assert.Equal([A], register.State.Deposits.Keys);
+
+        var checkedLedger = moved.When(By(SecondOfficer, new CheckEntry(1, isConfirmed), now)).State;
+        Assert.Equal([isConfirmed ? B : A], Follow(register, checkedLedger).State.Deposits.Keys);
+        var frozen = Follow(register.When(Act(Actor.Platform, Freezing)), checkedLedger);
+        Assert.Equal(isConfirmed, Warnings(frozen, checkedLedger).Contains("deposits_unreconciled"));
+    }
+
     [Fact]
     public void A_late_payment_is_late_in_the_ledger_and_in_the_register_whatever_an_officer_entered()
     {
@@ -111,11 +131,13 @@ public sealed class ManualEntryTests
     private static EnterDeposit Entry(PartyId party) => new(party, RequiredDeposit, "S1") { ArrivedAt = Deadline.AddDays(-5) };
 
     /// <summary>An auction's statement is imported before the deadline too.</summary>
-    private static Ledger Bank(string serial, string at, PartyId? payer)
+    private static Ledger Bank(string serial, string at, PartyId? payer) => Paid(serial, at, payer).State;
+
+    private static Story Paid(string serial, string at, PartyId? payer)
     {
         var import = Import([Line(serial, at, 200_000)], payer is { } owner ? [new LineOwner(serial, owner, PayerStanding.Own)] : []);
         var now = at == Late ? Deadline.AddMinutes(1) : Deadline.AddDays(-1);
-        return Open.When(By(FirstOfficer, import with { Terms = new(Deadline, RequiredDeposit, null) }, now)).State;
+        return Open.When(By(FirstOfficer, import with { Terms = new(Deadline, RequiredDeposit, null) }, now));
     }
 
     private static DepositReconciliation Compare(Register register, Ledger ledger) =>

@@ -51,7 +51,15 @@ public sealed record AdverseEntry(int Number, PartyId Party, Actor By, string Re
     }
 
     internal static bool IsInvalid(Ledger ledger, PartyId party) =>
-        DepositValidityRules.Of(ledger, party).State is not (DepositState.Valid or DepositState.Undecided);
+        DepositValidityRules.StateOf(ledger, party) is not (DepositState.Valid or DepositState.Undecided);
+
+    /// <summary>Whether a bidder lost its deposit by this or an earlier unchecked entry, or gained the payment.</summary>
+    internal bool Affects(Ledger ledger, PartyId bidder)
+    {
+        var gainers = ledger.AdverseEntries.Where(one => one.Party == Party && one.Before is not null)
+            .Select(one => ledger.Payments.GetValueOrDefault(one.Before!.Id)?.Party);
+        return ledger.MembersWith(bidder).Any(member => member == Party || gainers.Contains(member));
+    }
 }
 
 /// <summary>An officer's entry made a deposit invalid, and awaits a second officer (待复核的登记).</summary>

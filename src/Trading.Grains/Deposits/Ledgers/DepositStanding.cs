@@ -50,7 +50,10 @@ public sealed record DepositStanding(PartyId Party, DepositState State, Money Pa
     /// </summary>
     public bool? IsAccountUnchecked { get; init; }
 
-    /// <summary>True if the deposit is invalid by one officer's entry, which a second has not checked yet.</summary>
+    /// <summary>
+    /// True if one officer's entry made the deposit invalid, or gave it another bidder's payment, and a second officer
+    /// has not checked that yet.
+    /// </summary>
     public bool? IsUnconfirmed { get; init; }
 }
 
@@ -76,8 +79,7 @@ public static class DepositValidityRules
         var guarantee = ledger.GuaranteeOf(ledger.MembersWith(party)[0]);
         var money = OfTransfers(ledger, party);
         var state = CombinedState(money.State, guarantee);
-        var isUnconfirmed = state is not (DepositState.Valid or DepositState.Undecided)
-            && ledger.AdverseEntries.Any(entry => ledger.MembersWith(party).Contains(entry.Party));
+        var isUnconfirmed = ledger.EntriesToCheck.Any(entry => entry.Affects(ledger, party));
         return money with
         {
             Guarantee = ledger.GuaranteeOf(party),
@@ -86,6 +88,9 @@ public static class DepositValidityRules
             State = state,
         };
     }
+
+    internal static DepositState StateOf(Ledger ledger, PartyId party) =>
+        CombinedState(OfTransfers(ledger, party).State, ledger.GuaranteeOf(ledger.MembersWith(party)[0]));
 
     private static DepositState CombinedState(DepositState transfers, FoundGuarantee? guarantee)
     {
