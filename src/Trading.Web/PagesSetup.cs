@@ -7,6 +7,7 @@ using Microsoft.Extensions.Options;
 using Microsoft.Extensions.WebEncoders;
 using Trading.Application.Agencies;
 using Trading.Application.Agencies.Selections;
+using Trading.Application.Auctions;
 using Trading.Application.Complaints;
 using Trading.Application.Contracts;
 using Trading.Application.Deposits;
@@ -70,6 +71,7 @@ public static class PagesSetup
         services.AddScoped<OpenAppealsQuery>();
         services.AddScoped<UserComplaintsQuery>();
         services.AddScoped<UserAuctionsQuery>();
+        services.AddScoped<LeadingOfferReceiptQuery>();
         services.AddScoped<UserContractsQuery>();
         services.AddScoped<UserFrameworksQuery>();
         services.AddScoped<BidderLotsQuery>();

@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Client;
+using Trading.Client.Messages;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.House;
@@ -68,6 +69,43 @@ public sealed class MachineRollbackTests
                 [bidder.Encryption.Id], host.Clock.GetUtcNow());
             await bidder.Client.RestoreSubmission(lost, bidder.Identity.Sign(statement), [bidder.Encryption]);
         }
+    }
+
+    [Fact]
+    public async Task After_a_lost_opening_the_supervisor_keeps_the_published_coefficient()
+    {
+        var scenario = await TenderApiScenario.Start(SavedStage.BidsSubmitted);
+        await using var host = scenario.Host;
+        var (tender, lot) = (scenario.Tender, TenderApiScenario.Lot);
+        await scenario.Close();
+        await scenario.Bidders[0].Client.PresentReceipt(ActReceipt.Parse((await RollBack(host, Begin)).Receipts[0]));
+        Assert.Equal("LossPending", await RefusalOf(Begin));
+        await scenario.Supervisor.Client.Execute(tender, new DecideLostPeriod((await Period()).Until, IsConfirmed: true, "属实"));
+        host.Clock.MoveTo((await Period()).RestoreUntil!.Value);
+        if ((await scenario.Tenderee.Client.Tender(tender)).IsDeadlineHeld == true)
+        {
+            await scenario.Tenderee.Client.Execute(tender, new KeepDeadline("没有丢失投标"));
+        }
+
+        await Begin();
+        await scenario.RunToPriceReading(scenario.Bidders);
+        await new AwardApiScenario(scenario).Draw((await Draw()).DrawId);
+        var earlier = (await Draw()).DescribeCoefficients() == "3%" ? "1%" : "3%";
+
+        Assert.Contains("note_lost_draw", await Read(host, scenario.Tenderee, $"outages?tender={tender}"), StringComparison.Ordinal);
+        await scenario.Tenderee.Client.Execute(tender, new NoteLostDraw(lot, earlier));
+        var page = await Read(host, scenario.Supervisor, $"outages?tender={tender}");
+        Assert.Contains($"丢失之前公布的是 {earlier}", page, StringComparison.Ordinal);
+        await scenario.Supervisor.Client.Execute(tender, new DecideLostDraw(lot, true, "已核对录像", earlier));
+
+        Assert.Equal(earlier, (await Draw()).DescribeCoefficients());
+
+        Task<ActAnswer> Begin() =>
+            scenario.Organiser.Client.BeginOpening(tender, lot, scenario.Officer.Encryption, scenario.Supervisor.Encryption);
+
+        async Task<LostPeriod> Period() => Assert.Single((await scenario.Tenderee.Client.Tender(tender)).LostPeriods!.Value);
+
+        async Task<DrawView> Draw() => (await scenario.Tenderee.Client.Tender(tender)).Lots[0].Opening!.Draw!;
     }
 
     [NodeFact]
