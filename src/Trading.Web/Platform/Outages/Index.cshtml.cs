@@ -116,9 +116,9 @@ internal sealed class OutagesModel(
             Forms.Add(_forms.TenderResumption(tender.Value, Tender!.Name, actor.Role == Role.Supervisor));
         }
 
-        if (tasks.Contains("decide_lost_period") && Tender!.LostPeriods?.FirstOrDefault(one => one.Reason is null) is { } lost)
+        if (OutageForms.PeriodToDecide(Tender!, tasks) is { } lost)
         {
-            var coversDeadline = Tender.Schedule!.Deadline < lost.Until;
+            var coversDeadline = Tender!.Schedule!.Deadline < lost.Until;
             Forms.Add(_forms.LostPeriod(tender.Value, Tender.Name, PeriodOf(lost.Since, lost.Until), lost.Until, coversDeadline));
         }
     }

@@ -35,6 +35,10 @@ internal sealed class OutageForms(PageLocalizer t)
         Fixed = new { report }, Button = t["签名并提出意见"], Confirmation = new(new(t["理由"], reason), new(t["中断时段"], period)),
     };
 
+    /// <summary>Returns the lost period that awaits a user with these tasks; null if there is none.</summary>
+    public static LostPeriod? PeriodToDecide(TenderView tender, IEnumerable<string> tasks) =>
+        tasks.Contains("decide_lost_period") ? tender.LostPeriods?.FirstOrDefault(one => one.Reason is null) : null;
+
     /// <param name="coversDeadline">Whether the bid deadline had passed by the end of the period.</param>
     public CommandForm LostPeriod(string id, string name, string period, DateTimeOffset until, bool coversDeadline) => new(
         typeof(DecideLostPeriod), new($"/api/tenders/{id}/acts", Role.Supervisor), $"{t["核实数据丢失时段"]} · {name}",

@@ -106,7 +106,10 @@ public sealed class SuspensionPerCommandTests
             .Select(one => one.Item1.When(AuctionFixture.BySupervisor(new StopAuction(Notice, "调查"), one.Item2)).State);
 
         Assert.Equal(
-            ["answer_auction_hearing", "countersign_end", "lift_auction_stop", "present_certificate", "tell_room", "terminate_auction"],
+            [
+                "answer_auction_hearing", "countersign_end", "lift_auction_stop", "present_certificate", "restore_offer",
+                "tell_room", "terminate_auction",
+            ],
             AllowedCommands<Auction, AuctionCommand, AuctionEvent, AuctionRules>(states, at, "Auction", passesStage: true));
     }
 

@@ -21,7 +21,7 @@ namespace Trading.Grains.Tenders;
 [By(Role.Tenderee), During(LotStage.CandidatesPublished)]
 public sealed record AwardLot(
     LotId Lot, SignedText Statement, string Certificate, ImmutableArray<PublishedMember>? Committee = null, CreditAnswer? Credit = null)
-    : LotCommand(Lot)
+    : LotCommand(Lot), IHeldByLoss
 {
     /// <summary>
     /// The details for a new result notice, used when a government procurement tender is awarded to a replacement

@@ -26,7 +26,7 @@ namespace Trading.Grains.Tenders;
 public sealed record PublishCandidates(
     LotId Lot, DateTimeOffset Until, ImmutableArray<PublishedMember>? Committee = null, TieChoice? Ties = null, DateOnly? Determined = null,
     ResultNotice? Notice = null)
-    : LotCommand(Lot)
+    : LotCommand(Lot), IHeldByLoss
 {
     /// <summary>
     /// Additional details about the candidates that must be published in a works tender. They are supplied here because

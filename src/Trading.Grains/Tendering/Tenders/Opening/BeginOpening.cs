@@ -20,7 +20,8 @@ namespace Trading.Grains.Tenders;
 [Within(TenderPhase.Opening)]
 [Mandated(MandatePower.Opening)]
 [By(Role.Organisation, Role.Agency), During(LotStage.Closed, LotStage.Evaluating)]
-public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys? BlindKeys = null) : LotCommand(Lot)
+public sealed record BeginOpening(LotId Lot, OpeningSession? Session, BlindKeys? BlindKeys = null)
+    : LotCommand(Lot), IHeldByLoss
 {
     /// <summary>
     /// True if the opening's host waived the integrity check of the stored bid files, because damaged files could not

@@ -14,7 +14,7 @@ namespace Trading.Grains.Tenders;
 [Within(TenderPhase.Opening)]
 [Mandated(MandatePower.Opening)]
 [By(Role.Organisation, Role.Agency, Role.Platform), During(LotStage.BidderRelease)]
-public sealed record CloseWindow(LotId Lot) : LotCommand(Lot)
+public sealed record CloseWindow(LotId Lot) : LotCommand(Lot), IHeldByLoss
 {
     /// <summary>
     /// Allows the window to close early if every active bid has been released for decryption. Otherwise the window of

@@ -12,7 +12,7 @@ namespace Trading.Grains.Tenders;
 [Within(TenderPhase.Opening)]
 [Mandated(MandatePower.Opening)]
 [By(Role.Organisation, Role.Agency, Role.Attestation, Role.Bidder), During(LotStage.Opened)]
-public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot)
+public sealed record ConfirmOpening(LotId Lot, SignedText Statement, string Certificate) : LotCommand(Lot), IHeldByLoss
 {
     /// <summary>
     /// If fewer than this many bids are opened, the tender documents determine whether the lot continues or is tendered

@@ -11,7 +11,8 @@ namespace Trading.Grains.Tenders;
 [Act("认定解密失败责任", "Decides who is responsible for a failed decryption.", IsFinal = true)]
 [Within(TenderPhase.Opening)]
 [By(Role.Organisation, Role.Supervisor), During(LotStage.BidderRelease)]
-public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attribution, string Reason) : LotCommand(Lot)
+public sealed record DecideFailure(LotId Lot, PartyId Bidder, Attribution Attribution, string Reason)
+    : LotCommand(Lot), IHeldByLoss
 {
     /// <summary>
     /// Records the proposal on who is responsible. If the latest proposals of the opening's host and the supervisor now

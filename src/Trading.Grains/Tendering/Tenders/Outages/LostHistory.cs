@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 
@@ -30,13 +29,6 @@ public sealed record LostPeriod(DateTimeOffset Since, DateTimeOffset Until, Proc
 /// <summary>The effects of a lost period on the end of bidding and on blame.</summary>
 internal static class LostHistory
 {
-    /// <summary>The steps after bidding that cannot be taken back, and that a proven loss therefore holds.</summary>
-    private static readonly ImmutableArray<Type> HeldCommands =
-    [
-        typeof(BeginOpening), typeof(DecideFailure), typeof(CloseWindow), typeof(ConfirmOpening),
-        typeof(PublishCandidates), typeof(DetermineShortlist), typeof(AwardLot),
-    ];
-
     public static LostPeriod? Undecided(Tender tender) => tender.LostPeriods.FirstOrDefault(
         one => one.Reason is null && (one.IsProven == true ? !tender.AreLotsFinished : TenderOutages.IsUnopened(tender)));
 
@@ -47,7 +39,7 @@ internal static class LostHistory
     public static Refusal? Check(Tender tender, Type? command, DateTimeOffset now)
     {
         var holding = tender.LostPeriods.Where(one => one.IsProven == true && (one.Reason is null || now < one.RestoreUntil));
-        if (command is null || !HeldCommands.Contains(command) || holding.LastOrDefault() is not { } period)
+        if (!typeof(IHeldByLoss).IsAssignableFrom(command) || holding.LastOrDefault() is not { } period)
         {
             return null;
         }

@@ -15,7 +15,7 @@ namespace Trading.Grains.Tenders;
 [Act("确定名单并发出结果通知", "Computes and issues the shortlist of a prequalification, first stage or framework agreement.", IsFinal = true)]
 [Within(TenderPhase.Award)]
 [By(Role.Tenderee), During(LotStage.Evaluating, LotStage.Evaluated, LotStage.CandidatesPublished)]
-public sealed record DetermineShortlist(LotId Lot, string? Note = null) : LotCommand(Lot)
+public sealed record DetermineShortlist(LotId Lot, string? Note = null) : LotCommand(Lot), IHeldByLoss
 {
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
