@@ -48,7 +48,7 @@ public static class ApplicationSetup
             .AddSingleton<LedgerFactsReader>()
             .AddSingleton<LedgerSynchronizer>()
             .AddSingleton<LotDepositReader>()
-            .AddSingleton<LotLedgerOpener>()
+            .AddSingleton<LedgerOpener>()
             .AddSingleton<BuyerPaymentDueQuery>()
             .AddSingleton<NoticeSigner>()
             .AddSingleton<OfferRateLimiter>()
