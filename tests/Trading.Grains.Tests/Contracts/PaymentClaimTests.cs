@@ -116,6 +116,17 @@ public sealed class PaymentClaimTests
     }
 
     [Fact]
+    public void A_deposit_that_is_credited_after_a_transfer_leaves_the_transfer_confirmable()
+    {
+        var deposit = Money.FromYuan(600_000);
+        var credited = Sold.When(ByWinner(Pay(1))).When(Act(Actor.Platform, new CreditDeposit(deposit)));
+
+        var confirmed = credited.When(ByTenderee(new AnswerPayment(1, 1, true)));
+
+        Assert.Equal([Money.Zero, Half - deposit], confirmed.State.Payables.Select(one => one.Open));
+    }
+
+    [Fact]
     public void A_claim_cannot_be_confirmed_beyond_the_open_amount()
     {
         var credited = Claimed.When(Act(Actor.Platform, new CreditDeposit(Money.FromYuan(600_000))));
