@@ -34,6 +34,8 @@ public static class AuctionWarnings
             ["offers_at_termination"] = facts =>
                 facts.Room.Outcome is { Cause: AuctionOutcome.Terminated } end ? new(facts.Room.Height, end.At) : null,
             ["review_overdue_days"] = facts => DaysSince(facts.Room.Outcome?.ReviewUntil, facts.Now),
+            ["result_waiting_days"] = facts => facts.Room.Stage is AuctionStage.Reserve or AuctionStage.Lottery
+                ? DaysSince(facts.Room.Moments.End, facts.Now) : null,
             ["letter_overdue_days"] = facts =>
                 facts.Room.Stage == AuctionStage.Sold ? DaysSince(facts.Room.Outcome!.LetterUntil, facts.Now) : null,
             ["reserve_unsealed_days"] = facts => facts.Room is { IsReserveSealed: false, Stage: not AuctionStage.Terminated }

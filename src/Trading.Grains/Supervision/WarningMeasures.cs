@@ -170,6 +170,7 @@ internal static class WarningMeasures
             ["publicity_late"] = facts => facts.Lot.Award.Published is { IsLate: true } published ? new WarningMeasurement(1, published.At) : null,
             ["award_days"] = facts => facts.Lot is { Stage: LotStage.CandidatesPublished, Award.Published.Until: var until } && facts.Now >= until
                 ? new WarningMeasurement(Days(facts.Now - until), until) : null,
+            ["result_waiting_days"] = ResultWaiting,
             ["first_fell_out"] = PriceRiseAfterDropout,
             ["report_days_left"] = facts => facts.Lot.Award.Report is null ? DaysLeft(facts, RuleIds.SupervisorReport) : null,
             ["award_notice_days_left"] = AwardNotice,
@@ -233,7 +234,7 @@ internal static class WarningMeasures
             "opening_waiting_minutes" or "failure_undecided_minutes" or "window_shut_unsigned_minutes"
                 or "shares_missing_minutes" or "confirmation_waiting_minutes" =>
                 TenderPhase.Opening,
-            "award_days" or "award_notice_days_left" => TenderPhase.Award,
+            "award_days" or "award_notice_days_left" or "result_waiting_days" => TenderPhase.Award,
             _ => null,
         };
         return !facts.Tender.Stops.IsEmpty && phase is { } held && (SuspensionRules.FindActive(facts.Tender, facts.Lot.Id, held) is not null
@@ -362,6 +363,14 @@ internal static class WarningMeasures
             && facts.Opening is { Stage: not OpeningStage.Second, Verdicts: { } verdicts }
             ? new WarningMeasurement(verdicts.Verdicts.Count(one => one.IsOpened), verdicts.At)
             : null;
+
+    private static WarningMeasurement? ResultWaiting(WarningRuleInputs facts)
+    {
+        var isUnpublished = facts.Lot is { Stage: LotStage.Evaluated, Award: { Published: null, Shortlist: null } };
+        var isWaiting = isUnpublished || ShortlistRules.Due(facts.Tender, facts.Lot) is not null;
+        return isWaiting && (facts.Lot.Evaluation?.Since ?? facts.Lot.Qualification?.At) is { } since
+            ? new WarningMeasurement(Days(facts.Now - since), since) : null;
+    }
 
     /// <summary>
     /// Measures the days left to issue the award letter (中标通知书) and result notice, counted from the winner's
