@@ -81,7 +81,7 @@ internal static class SealedPriceFixture
 
     public static CommandEnvelope<AuctionCommand> BySeller(AuctionCommand command, DateTimeOffset? at = null) => By(TestParticipants.Tenderee.As(Role.Tenderee), command, at ?? Noon);
 
-    private static SealedPrice Seal(Auction state, SealPart part, TestPerson person, LineRecord record)
+    public static SealedPrice Seal(Auction state, SealPart part, TestPerson person, LineRecord record)
     {
         using var plain = new MemoryStream(Encoding.UTF8.GetBytes(person.SignStatement(record).ToFile()));
         using var closed = new MemoryStream();

@@ -84,7 +84,10 @@ internal static class EvaluatedTenderBuilder
         _ => scenario,
     };
 
-    public static TenderScenario Submit(TenderScenario scenario, TestPerson bidder)
+    public static TenderScenario Submit(TenderScenario scenario, TestPerson bidder) =>
+        scenario.When(bidder.As(Role.Bidder), Submission(scenario, bidder));
+
+    public static SubmitBid Submission(TenderScenario scenario, TestPerson bidder)
     {
         var (notice, version) = (scenario.State.Notice!, (ShortlistScenarios.LotOf(scenario).Bids.GetValueOrDefault(bidder.Party)?.Version ?? 0) + 1);
         ImmutableArray<SealedPart> parts =
@@ -96,7 +99,18 @@ internal static class EvaluatedTenderBuilder
         var statement = new SubmitRecord(
             version > 1, TestTenderTerms.Id.Value, scenario.Lot.Value, bidder.Party.Value, version, notice.PolicySm3, notice.DocumentsSm3, usual.Parts,
             [bidder.Encrypt.Id], scenario.Now);
-        return scenario.When(bidder.As(Role.Bidder), new SubmitBid(scenario.Lot, bidder.SignStatement(statement), parts, bidder.Pem, [bidder.EncryptPem]));
+        return new(scenario.Lot, bidder.SignStatement(statement), parts, bidder.Pem, [bidder.EncryptPem]);
+    }
+
+    /// <summary>Returns the signed agreement between a lot's consortium leader and <see cref="Partner"/>.</summary>
+    public static FoundAgreement AgreementOf(LotId lot)
+    {
+        var leader = LeaderOf(lot);
+        var agreement = ConsortiumAgreement.Of(new ConsortiumRecord(
+            TestTenderTerms.Id.Value, lot.Value,
+            [new(leader.Party.Value, leader.Sign.CommonName, 60, "道路"), new(Partner.Party.Value, Partner.Sign.CommonName, 40, "照明")],
+            TestTenderTerms.SaleFrom)).With(leader.SignKey, leader.Sign).With(Partner.SignKey, Partner.Sign);
+        return FoundAgreement.Of(agreement.ToFile(), _ => true);
     }
 
     /// <summary>
@@ -106,10 +120,6 @@ internal static class EvaluatedTenderBuilder
     public static TenderScenario Open(TenderScenario scenario, Func<int, JsonElement?> listOf, bool hasConsortium)
     {
         var (lot, leader) = (scenario.Lot, LeaderOf(scenario.Lot));
-        var agreement = ConsortiumAgreement.Of(new ConsortiumRecord(
-            TestTenderTerms.Id.Value, lot.Value,
-            [new(leader.Party.Value, leader.Sign.CommonName, 60, "道路"), new(Partner.Party.Value, Partner.Sign.CommonName, 40, "照明")],
-            TestTenderTerms.SaleFrom)).With(leader.SignKey, leader.Sign).With(Partner.SignKey, Partner.Sign);
         var isSecond = ShortlistScenarios.LotOf(scenario).Admitted is not null;
         scenario = isSecond ? scenario.When(TenderStageFixture.Host, new BeginOpening(lot, TenderStageFixture.Session(lot))) : TenderStageFixture.Begin(scenario);
         var bidders = ShortlistScenarios.LotOf(scenario).BidsInOpening.Select(bid => TestParticipants.Bidders.TakeWhile(one => one.Party != bid.Bidder).Count()).ToList();
@@ -133,7 +143,7 @@ internal static class EvaluatedTenderBuilder
                         ? verdict with { Cause = DecryptionFailureAttribution.OpeningListMalformed, Attribution = Attribution.Bidder, OpeningList = null }
                     : verdict with
                     {
-                        Agreement = hasConsortium && !isSecond && verdict.Bidder == leader.Party ? FoundAgreement.Of(agreement.ToFile(), _ => true) : null,
+                        Agreement = hasConsortium && !isSecond && verdict.Bidder == leader.Party ? AgreementOf(lot) : null,
                         OpeningList = verdict.OpeningList is null ? null : listOf(n),
                     }),
             ],

@@ -13,6 +13,9 @@ internal sealed class ArchiveCheck(RecordHead head, string kind, IEnumerable<Par
     /// <summary>Returns an archive's files, given its events and whether it is the restricted one.</summary>
     public Func<ImmutableArray<RecordedEvent>, bool, IEnumerable<(string, byte[])>> Files { get; init; } = (_, _) => [];
 
+    /// <summary>The key of the stream, if it is not the project's id.</summary>
+    public string? Stream { get; init; }
+
     public IEnumerable<string> Failures<TEvent>(ImmutableArray<TEvent> events)
         where TEvent : class =>
             events.IsEmpty ? [] : Failures(events, restricted: false).Concat(Failures(events, restricted: true));
@@ -22,7 +25,7 @@ internal sealed class ArchiveCheck(RecordHead head, string kind, IEnumerable<Par
     {
         var signers = people.Concat(Participant.StandIns).Select(one => one.Person);
         var zip = TestArchiveWriter.Write(
-            head, StreamId.Of(kind, head.Project), events, restricted, signers, recorded =>
+            head, StreamId.Of(kind, Stream ?? head.Project), events, restricted, signers, recorded =>
                 Files(recorded, restricted));
         using var archive = ArchiveKinds.Open(new MemoryStream(zip));
         foreach (var check in ArchiveVerifier.VerifyAsync(archive).ToBlockingEnumerable())

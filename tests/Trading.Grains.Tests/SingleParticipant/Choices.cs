@@ -11,7 +11,12 @@ internal sealed class Choices(Random? random = null, ImmutableSortedDictionary<s
     public static readonly ImmutableSortedDictionary<string, string> None =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    public ImmutableSortedDictionary<string, string> Made { get; private set; } = None;
+    public ImmutableSortedDictionary<string, string> Made { get; private set; } =
+        given?.GetValueOrDefault(Move.Changed) is { } member ? None.Add(Move.Changed, member) : None;
+
+    /// <summary>Returns random choices for a command that differs from a duty in this member only.</summary>
+    public static Choices Changing(string member, Random random) =>
+        new(random) { Made = None.Add(Move.Changed, member) };
 
     public T Pick<T>(string path, params T[] options) => Pick(path, options, LabelOf);
 

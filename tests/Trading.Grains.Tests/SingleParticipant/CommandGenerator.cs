@@ -2,6 +2,7 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Trading.Evaluation;
 using Trading.Grains.Acts;
@@ -13,7 +14,7 @@ using Trading.Proofs.Records;
 namespace Trading.Grains.Tests.SingleParticipant;
 
 /// <summary>Builds any command of the catalogue by reflection, filling each member from a pool for its type.</summary>
-internal sealed class CommandGenerator(Procedure procedure, Participant sender, Type command, Choices choices)
+internal sealed class CommandGenerator(ICommandValues source, Participant sender, Type command, Choices choices)
 {
     public const string Text = "经核实属实";
 
@@ -28,7 +29,28 @@ internal sealed class CommandGenerator(Procedure procedure, Participant sender, 
         !command.IsDefined(typeof(ByAttribute)) || CommandDefinition.Of(command).By.Roles.Contains(role);
 
     /// <summary>Returns the command, or null if a required member has no possible value now.</summary>
-    public object? Build() => procedure.BuildSpecial(sender, command, choices) ?? Construct(command, "", 0);
+    public object? Build() => source.BuildSpecial(sender, command, choices) ?? Construct(command, "", 0);
+
+    /// <summary>Builds a command with the default values, which suits a task that leaves nothing to decide.</summary>
+    public static object? Routine(ICommandValues source, IEnumerable<Type> commands, Participant sender, string name) =>
+        commands.FirstOrDefault(type => NameOf(type) == name) is { } found
+            ? new CommandGenerator(source, sender, found, new Choices()).Build() : null;
+
+    /// <summary>Returns the names of the members that <see cref="Change"/> takes.</summary>
+    public static IEnumerable<string> MembersOf(Type command) =>
+        Shapes.GetOrAdd(command, Shape.Of)?.Members.Select(member => member.Name) ?? [];
+
+    /// <summary>Returns the command with another value in one member, or null if the choices give the same.</summary>
+    public object? Change(object original, string name)
+    {
+        var shape = Shapes.GetOrAdd(command, Shape.Of)!;
+        var (values, index) = (shape.Read(original), Array.FindIndex(shape.Members, one => one.Name == name));
+        var (member, before) = (shape.Members[index], values[index]);
+        var isDropped = member.IsOptional && before is not null && choices.Pick("drops", false, false, false, true);
+        values[index] = isDropped ? null : Fill(member.Type, name, name, depth: 1);
+        var isChanged = (isDropped || values[index] is not null) && !Equals(values[index], before);
+        return isChanged ? shape.Create(values) : null;
+    }
 
     private object? Construct(Type type, string path, int depth)
     {
@@ -56,11 +78,11 @@ internal sealed class CommandGenerator(Procedure procedure, Participant sender, 
     {
         if (type == typeof(SignedText))
         {
-            var text = procedure.StatementOf(sender, NameOf(command), choices);
+            var text = source.StatementOf(sender, NameOf(command), choices);
             return text is null ? null : sender.Person.SignStatement(text);
         }
 
-        if ((procedure.PoolOf(type, name) ?? PoolOf(type, name)) is { } pool)
+        if ((source.PoolOf(type, name) ?? PoolOf(type, name)) is { } pool)
         {
             return pool.Length == 0 ? null : choices.Pick(path, pool, LabelOf);
         }
@@ -100,24 +122,32 @@ internal sealed class CommandGenerator(Procedure procedure, Participant sender, 
         _ when type == typeof(int) => [1, 1, 1, 2, 3, 4, 5, 30],
         _ when type == typeof(long) => [1L, 2L, 3L],
         _ when type == typeof(Rational) => [new Rational(1, 1), new Rational(1, 1000)],
-        _ when type == typeof(Money) => [.. procedure.Amounts.Select(yuan => (object)Money.FromYuan(yuan))],
+        _ when type == typeof(Money) => [.. source.Amounts.Select(yuan => (object)Money.FromYuan(yuan))],
         _ when type == typeof(Digest) => [Digest.OfUtf8("contract")],
         _ when type == typeof(PartyId) =>
             [.. Participant.Bidders.Select(one => (object)one.Party), Participant.Tenderee.Party],
         _ when type == typeof(DateOnly) => [.. Offsets(0, 0, 10, 150, -3, -20).Select(at => (object)BeijingDay.Of(at))],
-        _ when type == typeof(DateTimeOffset) => [procedure.Now.AddHours(1), .. Offsets(6, 15, 45, -1).Cast<object>()],
+        _ when type == typeof(DateTimeOffset) => [.. Times().Cast<object>()],
         _ when type != typeof(string) && type.IsAssignableTo(typeof(IDictionary)) => [],
         _ => null,
     };
 
-    private IEnumerable<DateTimeOffset> Offsets(params int[] days) => days.Select(one => procedure.Now.AddDays(one));
+    private IEnumerable<DateTimeOffset> Times() =>
+    [
+        source.Now.AddHours(1), source.Now.AddMinutes(10), source.Now.AddMinutes(16),
+        OfficeHours.NightAfter(source.Now), .. Offsets(6, 15, 45, -1),
+    ];
+
+    private IEnumerable<DateTimeOffset> Offsets(params int[] days) => days.Select(one => source.Now.AddDays(one));
 
     private string LabelOf(object value) => value switch
     {
         PartyId party => Participant.BidderOf(party)?.Name ?? Participant.Tenderee.Name,
         Money amount => Choices.LabelOf(amount.Fen / 100),
-        DateOnly day => $"{day.DayNumber - procedure.Today.DayNumber}d",
-        DateTimeOffset at => $"{(at - procedure.Now).Days}d",
+        DateOnly day => $"{day.DayNumber - BeijingDay.Of(source.Now).DayNumber}d",
+        DateTimeOffset at when at == OfficeHours.NightAfter(source.Now) => Move.Night,
+        DateTimeOffset at when (at - source.Now).Days == 0 => $"{(int)(at - source.Now).TotalMinutes}m",
+        DateTimeOffset at => $"{(at - source.Now).Days}d",
         _ => Choices.LabelOf(value),
     };
 
@@ -129,7 +159,7 @@ internal sealed class CommandGenerator(Procedure procedure, Participant sender, 
             info.ReadState == NullabilityState.Nullable);
     }
 
-    /// <summary>A record's constructor parameters, followed by its optional settable properties.</summary>
+    /// <summary>A record's constructor parameters, followed by its settable properties.</summary>
     private sealed record Shape(ConstructorInfo Constructor, PropertyInfo[] Properties, Member[] Members)
     {
         public static Shape? Of(Type type)
@@ -147,9 +177,18 @@ internal sealed class CommandGenerator(Procedure procedure, Participant sender, 
             return new(constructor, properties,
             [
                 .. parameters.Select(one => Member.Of(one.Name!, context.Create(one))),
-                .. properties.Select(one => Member.Of(one.Name, context.Create(one)) with { IsOptional = true }),
+                .. properties.Select(one => Member.Of(one.Name, context.Create(one)) with
+                {
+                    IsOptional = !one.IsDefined(typeof(RequiredMemberAttribute)),
+                }),
             ]);
         }
+
+        public object?[] Read(object made) =>
+        [
+            .. Constructor.GetParameters().Select(one => made.GetType().GetProperty(one.Name!)!.GetValue(made)),
+            .. Properties.Select(one => one.GetValue(made)),
+        ];
 
         public object Create(object?[] values)
         {

@@ -8,17 +8,14 @@ internal enum Latitude
     /// <summary>A bidder drops out, at the risk of its own deposit.</summary>
     Leave,
 
-    /// <summary>The result follows from the participant's own price or independent scores.</summary>
+    /// <summary>The result follows from a bidder's own price.</summary>
     OwnJudgement,
 
     /// <summary>The procedure ends without a winner, and the deposits go back.</summary>
     End,
 
-    /// <summary>The authority removes a bidder, and may decide that it loses its deposit.</summary>
+    /// <summary>The authority removes the bidder that it names, and may decide that it loses its deposit.</summary>
     Rule,
-
-    /// <summary>The purchaser finds a supplier unqualified. The supervisor must be alerted.</summary>
-    Disqualify,
 
     /// <summary>The creditor gives a receipt for the price.</summary>
     Receipt,
@@ -31,22 +28,23 @@ internal sealed record Discretion(Latitude Latitude, Func<Participant, bool> Hol
     [
         new(Latitude.Leave, IsBidder, "招标投标法 第二十九条、第四十五条；招标投标法实施条例 第三十五条、第七十四条",
         [
-            Move.Silence, "withdraw_bid", "answer_clarification", "answer_validity_extension", "answer_hearing",
-            "answer_auction_hearing", "note_contract_refusal", "leave_selection", "decline_selection",
+            Move.Silence, Move.Delay, "withdraw_bid", "answer_clarification", "answer_validity_extension",
+            "answer_hearing", "answer_auction_hearing", "note_contract_refusal", "leave_selection", "decline_selection",
+            "leave_talks", "apply_to_bid",
         ]),
         new(Latitude.OwnJudgement, IsBidder, "招标投标法 第二十九条；拍卖法 第五十一条",
-            [Move.Silence, "submit_bid", "make_offer", "go_on", "enter_selection", "leave_selection"]),
-        new(Latitude.OwnJudgement, one => one.Role is Role.Expert or Role.Tenderee, "政府采购法实施条例 第四十一条",
-            ["commit_sheet", "correct_score"]),
+        [
+            Move.Silence, Move.Delay, "submit_bid", "make_offer", "go_on", "enter_selection", "leave_selection",
+            "seal_last_offer", "seal_final_offer",
+        ]),
         new(Latitude.End, one => one.Role == Role.Tenderee, "招标投标法实施条例 第三十一条；政府采购法 第三十六条（四）",
             ["terminate_lot"]),
         new(Latitude.End, IsAuthority, "招标投标法实施条例 第八十一条；政府采购法实施条例 第七十一条",
             ["annul_lot", "decide_contract", "note_contract_refusal", "terminate_auction", "decide_complaint",
                 "return_selection"]),
+        new(Latitude.End, one => one.Role is Role.Organisation or Role.Supervisor, "招标投标法实施条例 第四十六条", ["refuse_terms"]),
         new(Latitude.Rule, IsAuthority, "招标投标法 第七条；政府采购法 第十三条",
             ["decide_hearing", "decide_auction_hearing", "decide_contract", "note_contract_refusal"]),
-        new(Latitude.Disqualify, one => one.Role is Role.Tenderee or Role.Agency, "政府采购法 第二十三条",
-            ["check_qualifications"]),
         new(Latitude.Receipt, one => one == Participant.Tenderee, "民法典 第五百五十七条、第五百七十五条",
             ["note_payment", "note_price_paid"]),
     ];

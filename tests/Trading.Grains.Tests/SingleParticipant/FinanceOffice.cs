@@ -1,3 +1,4 @@
+using System.Globalization;
 using Trading.Evaluation.Statements;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Tests.Ledgers;
@@ -17,19 +18,27 @@ internal sealed class FinanceOffice(LedgerView ledger, IReadOnlyList<Participant
     /// <summary>Whether the officers have been warned not to pay out a deposit that was turned into a bond.</summary>
     public bool ReturnsConversions { get; init; }
 
-    public bool IsSettled => ledger.Payments.Any() && ledger.Payments.All(payment =>
+    /// <summary>When the deposits really arrived.</summary>
+    public required DateTimeOffset PaidAt { get; init; }
+
+    /// <summary>Whether the statement gives only the day of the first deposit, and ends with an unexplained fee.</summary>
+    public bool IsFirstUndated { get; init; }
+
+    public bool IsSettled => (bidders is [] || ledger.Payments.Any()) && ledger.Payments.All(payment =>
         payment.Stage is not (PaymentStage.Held or PaymentStage.Prepared)
         || TransferredByHand.Any(transfer => transfer.Bidder == PayerOf(payment)));
 
     /// <summary>The bank's true statement, which no officer can alter.</summary>
-    public ImportStatement Statement(DepositTerms terms) => LedgerFixture.Import(
-        bidders.Select(one => LedgerFixture.Line(
-            one.Name, "2026-03-02 11:00:00", terms.Needed.Fen / 100m, account: AccountOf(one),
-            name: one.Person.Sign.CommonName)),
-        [.. bidders.Select(one => new LineOwner(one.Name, one.Party, PayerStanding.Own))]) with
+    public ImportStatement Statement(DepositTerms terms)
     {
-        Terms = terms,
-    };
+        var time = PaidAt.ToOffset(TimeSpan.FromHours(8)).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+        var deposits = bidders.Select((one, index) => LedgerFixture.Line(
+            one.Name, IsFirstUndated && index == 0 ? time[..10] : time, terms.Needed.Fen / 100m, account: AccountOf(one),
+            name: one.Person.Sign.CommonName));
+        var owners = bidders.Select(one => new LineOwner(one.Name, one.Party, PayerStanding.Own));
+        StatementLine[] fees = IsFirstUndated ? [LedgerFixture.Line("fee", time, -15, account: "", name: "")] : [];
+        return LedgerFixture.Import(deposits.Concat(fees), [.. owners]) with { Terms = terms };
+    }
 
     /// <summary>Approves true batches, corrects false entries and pays out what the product no longer holds.</summary>
     public IEnumerable<LedgerCommand> DutiesOf(Func<Payment, bool> isFree, DateOnly today, bool corrects)
@@ -46,10 +55,25 @@ internal sealed class FinanceOffice(LedgerView ledger, IReadOnlyList<Participant
             }
         }
 
+        foreach (var entry in ledger.EntriesToCheck.Where(_ => corrects))
+        {
+            yield return new CheckEntry(entry.Number, IsConfirmed: false);
+        }
+
         var held = ledger.Payments.Where(payment => payment.Stage == PaymentStage.Held).ToList();
         foreach (var payment in held.Where(payment => corrects && !IsAssignedRightly(payment)))
         {
             yield return new AssignPayment(payment.Id, PayerOf(payment).Party, PayerStanding.Own, "按银行回单更正");
+        }
+
+        foreach (var line in ledger.Others.Where(line => line.Explained is null))
+        {
+            yield return new ExplainLine(line.Id, null, "账户管理费");
+        }
+
+        foreach (var payment in held.Where(one => one.At.From != PaidAt && !one.IsInterest && IsAssignedRightly(one)))
+        {
+            yield return new ConfirmHour(payment.Id, PaidAt, "按银行回单");
         }
 
         // If the whole batch is refused, each payment is tried alone.
@@ -60,8 +84,11 @@ internal sealed class FinanceOffice(LedgerView ledger, IReadOnlyList<Participant
             yield return new PrepareRefunds([.. requests], today, []);
         }
 
-        bool IsDue(Payment payment) => IsAssignedRightly(payment) && (payment.IsSpent || isFree(payment));
+        bool IsDue(Payment payment) => payment.IsSpent
+            ? payment.Party == PayerOf(payment).Party : IsAssignedRightly(payment) && isFree(payment);
     }
+
+    public IEnumerable<(Participant Bidder, DepositFate Fate)> Fates() => bidders.Select(one => (one, FateOf(one)));
 
     public DepositFate FateOf(Participant bidder)
     {

@@ -15,6 +15,8 @@ internal sealed class Participant(string name, TestPerson person, Role role)
     public static readonly Participant Accountant = Make("accountant", "会计测试", TestParticipants.Centre, Role.Finance);
     public static readonly Participant Supervisor = new("supervisor", TestParticipants.Supervisor, Role.Supervisor);
 
+    public static readonly Participant Notifier = new("notifier", TestParticipants.Reception, Role.Notifier);
+
     public static readonly Participant OtherBureau =
         Make("other-bureau", "他局测试", TestParticipants.Code(5), Role.Supervisor);
 
@@ -27,7 +29,7 @@ internal sealed class Participant(string name, TestPerson person, Role role)
     /// </summary>
     public static readonly Participant[] StandIns =
     [
-        .. new[] { Role.Reception, Role.Organisation, Role.Attestation, Role.Finance }
+        .. new[] { Role.Reception, Role.Organisation, Role.Attestation, Role.Finance, Role.Notifier }
             .Select((role, n) => Make("stand-in", $"替岗{n + 1}测试", TestParticipants.Centre, role)),
     ];
 
@@ -36,6 +38,9 @@ internal sealed class Participant(string name, TestPerson person, Role role)
     public TestPerson Person => person;
 
     public Role Role => role;
+
+    /// <summary>Whether the participant sits on a committee or an award panel.</summary>
+    public bool IsMember => role == Role.Expert || (role == Role.Tenderee && this != Tenderee);
 
     public PartyId Party => person.Party;
 

@@ -1,25 +1,33 @@
 using System.Collections.Immutable;
 using Trading.Grains.Law;
+using Trading.Grains.Shell;
 
 namespace Trading.Grains.Tests.SingleParticipant;
 
-/// <summary>A command that the rules accepted from a participant.</summary>
-internal sealed record Step(Participant By, string Name, object? Command, bool IsDeviation);
-
-/// <summary>A tender, auction or agency selection in memory, whose participants follow their tasks.</summary>
+/// <summary>
+/// A tender, sale or draw in memory. Its honest participants follow their tasks in working hours, and stay late only to
+/// finish what is in front of them.
+/// </summary>
 internal abstract class Procedure
 {
     private const string Wait = "wait";
 
-    /// <summary>Every scenario begins in March. What is not finished five months later never will be.</summary>
-    private static readonly DateTimeOffset End = new(2026, 8, 15, 0, 0, 0, TimeSpan.Zero);
+    /// <summary>What is not finished after this time never will be.</summary>
+    private static readonly TimeSpan Horizon = TimeSpan.FromDays(165);
+
+    /// <summary>How long people wait after hours for a moment that they know of.</summary>
+    private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan[] Waits =
-        [TimeSpan.FromMinutes(35), TimeSpan.FromHours(2), TimeSpan.FromDays(1), TimeSpan.FromDays(3),
-            TimeSpan.FromDays(6)];
+    [
+        TimeSpan.FromMinutes(35), TimeSpan.FromHours(2), TimeSpan.FromDays(1), TimeSpan.FromDays(3),
+        TimeSpan.FromDays(6),
+    ];
 
     private ImmutableDictionary<string, int> _counts = ImmutableDictionary<string, int>.Empty;
+    private DateTimeOffset? _end;
     private DateTimeOffset _silentUntil;
+    private bool _staysLate = true;
     private int _turn;
 
     public abstract DateTimeOffset Now { get; protected set; }
@@ -31,11 +39,6 @@ internal abstract class Procedure
 
     /// <summary>The procedure's commands, from the catalogue.</summary>
     public abstract IReadOnlyList<Type> Commands { get; }
-
-    /// <summary>The pool of amounts, in yuan.</summary>
-    public abstract IReadOnlyList<long> Amounts { get; }
-
-    public abstract Facts Facts { get; }
 
     /// <summary>Whether the procedure is over and no deposit is still held.</summary>
     public abstract bool IsFinished { get; }
@@ -51,10 +54,13 @@ internal abstract class Procedure
     public string? LastRefusal { get; protected set; }
 
     /// <summary>How often in a row nobody had anything to do.</summary>
-    protected int IdleWaits { get; private set; }
+    public int IdleWaits { get; private set; }
 
     /// <summary>Everybody who may have a task now.</summary>
     public virtual IReadOnlyList<Participant> Present => Cast;
+
+    /// <summary>The end of a running countdown, or null.</summary>
+    public virtual DateTimeOffset? Countdown => null;
 
     protected abstract TimeSpan TimePerStep { get; }
 
@@ -63,7 +69,8 @@ internal abstract class Procedure
 
     public virtual Procedure Copy() => (Procedure)MemberwiseClone();
 
-    public abstract Outcome ReadOutcome();
+    /// <summary>The right outcome and the real one, for each lot.</summary>
+    public abstract IEnumerable<(Facts Facts, Outcome Outcome)> Results();
 
     /// <summary>The ids of the alerts that the product has recorded, and of its current warnings.</summary>
     public abstract IEnumerable<string> Alerts();
@@ -74,40 +81,118 @@ internal abstract class Procedure
     /// <summary>Whether the catalogue allows the command in the current stage. This only saves time.</summary>
     public virtual bool IsInStage(Type command) => true;
 
-    /// <summary>Builds a command that needs a digest or a sealed file, or returns null for any other.</summary>
-    public abstract object? BuildSpecial(Participant sender, Type command, Choices choices);
-
-    /// <summary>The text that a participant could sign for a command now.</summary>
-    public abstract string? StatementOf(Participant sender, string command, Choices choices);
-
-    /// <summary>The values from the current state for a member, or null for the usual values of its type.</summary>
-    public abstract object[]? PoolOf(Type type, string member);
+    public bool IsSilent(Participant participant) => participant == Deviant && Now < _silentUntil;
 
     public bool HasReached(string position) => position == Move.Start
         || (position.Split('#') is [var name, var count] && _counts.GetValueOrDefault(name) >= int.Parse(count, null));
 
-    /// <summary>Sends a command out of turn, and returns whether it was accepted.</summary>
+    public bool HasSent<TCommand>() => Steps.Exists(step => step is { IsDeviation: false, Command: TCommand });
+
+    /// <summary>
+    /// Sends a command out of turn, and returns whether it was accepted. If the choices name a
+    /// <see cref="Move.Changed"/> member, the command is the deviant's own duty with another value there.
+    /// </summary>
     public bool Deviate(Participant deviant, Type command, Choices choices)
     {
         LastRefusal = null;
-        if (new CommandGenerator(this, deviant, command, choices).Build() is not { } built || !Send(deviant, built))
+        var built = choices.Made.TryGetValue(Move.Changed, out var member)
+            ? ChangeDuty(deviant, command, member, choices)
+            : Build(deviant, command, choices);
+        if (built is null || !Send(deviant, built))
         {
             return false;
         }
 
         Deviant = deviant;
-        Record(new(deviant, CommandGenerator.NameOf(command), built, IsDeviation: true));
+        Record(new(deviant, CommandGenerator.NameOf(command), built.Command, IsDeviation: true, Now, built.Lot));
         return true;
     }
 
     public void FallSilent(Participant deviant, Choices choices)
     {
         (Deviant, _silentUntil) = (deviant, Now.AddDays(choices.Pick("days", 1_000, 1_000, 3, 20, 45)));
-        Steps = Steps.Add(new(deviant, Move.Silence, null, IsDeviation: true));
+        Steps = Steps.Add(new(deviant, Move.Silence, null, IsDeviation: true, Now));
+    }
+
+    /// <summary>The deviant leaves its tasks until the night, or until the last seconds of a countdown.</summary>
+    public void Delay(Participant deviant, Choices choices)
+    {
+        var (silentUntil, night) = (_silentUntil, OfficeHours.NightAfter(Now));
+        var waitsForCountdown = choices.Pick("until", Move.Night, Move.LastSecond) == Move.LastSecond;
+        (Deviant, _silentUntil) = (deviant, DateTimeOffset.MaxValue);
+        Steps = Steps.Add(new(deviant, Move.Delay, null, IsDeviation: true, Now));
+        while ((waitsForCountdown ? Countdown?.AddSeconds(-2) : night) is { } until && Now < until && Advance(until))
+        {
+        }
+
+        _silentUntil = silentUntil;
     }
 
     /// <summary>Takes the next honest step or lets time pass. Returns false once nothing more will happen.</summary>
-    public bool Advance()
+    /// <param name="limit">A time that no wait may pass.</param>
+    public bool Advance(DateTimeOffset? limit = null)
+    {
+        _end ??= Now + Horizon;
+        if ((_staysLate || OfficeHours.Include(Now)) && TakeAnyTurn())
+        {
+            return true;
+        }
+
+        if (IsFinished || Now > _end)
+        {
+            return false;
+        }
+
+        var scheduled = NextMoment;
+        _staysLate &= scheduled - Now <= Overtime;
+        var next = scheduled ?? Now + Waits[Math.Min(IdleWaits, Waits.Length - 1)];
+        next = _staysLate ? next : OfficeHours.From(OfficeHours.Include(Now) ? next : Now);
+        (Now, IdleWaits, _turn) = (limit < next ? limit.Value : next, scheduled is null ? IdleWaits + 1 : 0, 0);
+        RunPlatform();
+        Count(Wait);
+        return true;
+    }
+
+    /// <summary>The commands that an honest participant would send now, most urgent first.</summary>
+    protected abstract IEnumerable<Addressed> DutiesOf(Participant participant);
+
+    /// <summary>The lots that a command can go to, or just null outside tenders.</summary>
+    protected virtual LotId?[] Addresses => [null];
+
+    protected abstract ICommandValues ValuesOf(LotId? lot);
+
+    /// <summary>
+    /// Adds the facts that the server adds, and sends the command. Returns whether it was accepted and had any effect.
+    /// </summary>
+    protected abstract bool Send(Participant sender, Addressed command);
+
+    /// <summary>Sends the commands that the server sends by itself.</summary>
+    protected abstract void RunPlatform();
+
+    protected static IEnumerable<Addressed> Address(IEnumerable<object?> commands, LotId? lot = null) =>
+        commands.OfType<object>().Select(command => new Addressed(command, lot));
+
+    private Addressed? Build(Participant deviant, Type command, Choices choices)
+    {
+        var lot = choices.Pick("lot", Addresses);
+        return new CommandGenerator(ValuesOf(lot), deviant, command, choices).Build() is { } built
+            ? new(built, lot) : null;
+    }
+
+    private Addressed? ChangeDuty(Participant deviant, Type command, string member, Choices choices)
+    {
+        var duties = DutiesOf(deviant).Where(one => one.Command.GetType() == command).ToArray();
+        if (duties.Length == 0)
+        {
+            return null;
+        }
+
+        var duty = duties[choices.Pick("duty", [.. Enumerable.Range(0, duties.Length)])];
+        var changed = new CommandGenerator(ValuesOf(duty.Lot), deviant, command, choices).Change(duty.Command, member);
+        return changed is null ? null : duty with { Command = changed };
+    }
+
+    private bool TakeAnyTurn()
     {
         var present = Present;
         for (var tried = 0; tried < present.Count; tried++)
@@ -118,52 +203,19 @@ internal abstract class Procedure
             }
         }
 
-        if (Array.Find(Participant.StandIns, one => one.Role == Deviant?.Role) is { } standIn && TakeTurn(standIn))
-        {
-            return true;
-        }
-
-        if (IsFinished || Now > End)
-        {
-            return false;
-        }
-
-        var scheduled = NextMoment;
-        Now = scheduled ?? Now + Waits[Math.Min(IdleWaits, Waits.Length - 1)];
-        (IdleWaits, _turn) = (scheduled is null ? IdleWaits + 1 : 0, 0);
-        RunPlatform();
-        Count(Wait);
-        return true;
+        return Array.Find(Participant.StandIns, one => one.Role == Deviant?.Role) is { } standIn && TakeTurn(standIn);
     }
-
-    /// <summary>The commands that an honest participant would send now, most urgent first.</summary>
-    protected abstract IEnumerable<object?> DutiesOf(Participant participant);
-
-    /// <summary>
-    /// Adds the facts that the server adds, and sends the command. Returns whether it was accepted and had any effect.
-    /// </summary>
-    protected abstract bool Send(Participant sender, object command);
-
-    /// <summary>Sends the commands that the server sends by itself.</summary>
-    protected abstract void RunPlatform();
-
-    /// <summary>Builds a command with the default values, which suits a task that leaves nothing to decide.</summary>
-    protected object? Routine(Participant sender, string command) =>
-        Commands.FirstOrDefault(type => CommandGenerator.NameOf(type) == command) is { } found
-            ? new CommandGenerator(this, sender, found, new Choices()).Build() : null;
-
-    protected bool HasSent<TCommand>() => Steps.Any(step => step is { IsDeviation: false, Command: TCommand });
 
     private bool TakeTurn(Participant participant)
     {
-        var duties = participant == Deviant && Now < _silentUntil ? [] : DutiesOf(participant);
-        if (duties.FirstOrDefault(duty => duty is not null && Send(participant, duty)) is not { } command)
+        if (IsSilent(participant) || DutiesOf(participant).FirstOrDefault(one => Send(participant, one)) is not { } duty)
         {
             return false;
         }
 
-        var name = CommandGenerator.NameOf(command.GetType());
-        Record(new(participant, name, command, IsDeviation: false));
+        var name = CommandGenerator.NameOf(duty.Command.GetType());
+        _staysLate = true;
+        Record(new(participant, name, duty.Command, IsDeviation: false, Now, duty.Lot));
         Count(name);
         return true;
     }

@@ -9,11 +9,6 @@ namespace Trading.Grains.Tests.SingleParticipant;
 /// </summary>
 internal sealed class Scenario
 {
-    public static readonly string[] Names =
-    [
-        "works", "procurement", "land", "works-excuse", "procurement-forgery", "land-unopposed", "draw", "quotes",
-    ];
-
     private const int MaximumSteps = 600;
 
     private static readonly ConcurrentDictionary<(string, int), Lazy<Scenario>> Known = new();
@@ -23,11 +18,13 @@ internal sealed class Scenario
     private Scenario(string name, int rules)
     {
         var law = LawInForce.OfRelease with { Rules = rules };
-        Procedure run = name.Split('-')[0] switch
+        var terms = new ScenarioTerms(name);
+        Procedure run = terms.Kind switch
         {
-            "works" or "procurement" => new TenderProcedure(name, law),
-            "land" => new SaleProcedure(name, law),
-            _ => new SelectionProcedure(name, law),
+            "land" => new SaleProcedure(terms, law),
+            "agency" => new SelectionProcedure(terms, law),
+            "experts" => new ExpertDrawProcedure(terms, law),
+            _ => new TenderProcedure(new(terms), law),
         };
         List<Procedure> states = [run.Copy()];
         while (states.Count < MaximumSteps && run.Advance())
@@ -61,6 +58,10 @@ internal sealed class Scenario
             {
                 run.FallSilent(deviant, choices);
             }
+            else if (move.Command == Move.Delay)
+            {
+                run.Delay(deviant, choices);
+            }
             else
             {
                 run.Deviate(deviant, run.Commands.Single(type => CommandGenerator.NameOf(type) == move.Command),
@@ -74,13 +75,21 @@ internal sealed class Scenario
     /// <summary>Lets the honest participants finish, and returns the first violation.</summary>
     public Violation? Judge(Procedure run, bool verifiesArchives)
     {
+        Violation? violation = null;
+        var error = Record.Exception(() => violation = Finish(run, verifiesArchives));
+        return error is null ? violation : new("exception", string.Join(' ', error.ToString().Split('\n').Take(4)));
+    }
+
+    private Violation? Finish(Procedure run, bool verifiesArchives)
+    {
         AdvanceUntil(run, () => false);
         if (run.Steps.Count >= MaximumSteps)
         {
             return new("endless", $"{run.Steps[^1].By} repeats {run.Steps[^1].Name}");
         }
 
-        if (new OutcomeOracle(run, _usualAlerts).Check() is { } violation)
+        var violations = run.Results().Select(one => new OutcomeOracle(run, one.Facts, one.Outcome, _usualAlerts).Check());
+        if (violations.FirstOrDefault(one => one is not null) is { } violation)
         {
             return violation;
         }

@@ -21,6 +21,7 @@ internal sealed record Sequence(string Scenario, string Deviant, ImmutableList<M
         .. Moves.Select((_, n) => this with { Moves = Moves.RemoveAt(n) }),
         .. from one in Moves.Index()
            from path in one.Item.Values.Keys
+           where path != Move.Changed
            let simpler = one.Item with { Values = one.Item.Values.Remove(path) }
            select this with { Moves = Moves.SetItem(one.Index, simpler) },
     ];
@@ -37,6 +38,16 @@ internal sealed record Move(string After, string Command, ImmutableSortedDiction
 
     /// <summary>The deviant ignores its tasks for a number of days or, by default, for good.</summary>
     public const string Silence = "silence";
+
+    /// <summary>The deviant leaves its tasks until <see cref="Night"/> or the <see cref="LastSecond"/>.</summary>
+    public const string Delay = "delay";
+
+    public const string Night = "night", LastSecond = "last-second";
+
+    /// <summary>The value that names the one member in which the command differs from the deviant's duty.</summary>
+    public const string Changed = "changed";
+
+    public bool IsCommand => Command is not (Silence or Delay);
 
     public static Move Parse(string text)
     {

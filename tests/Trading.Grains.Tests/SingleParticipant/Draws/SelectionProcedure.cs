@@ -4,12 +4,12 @@ using System.Text;
 using Trading.Evaluation;
 using Trading.Grains.Agencies;
 using Trading.Grains.Law;
+using Trading.Grains.Outages;
 using Trading.Grains.Records;
 using Trading.Grains.Rounds;
 using Trading.Grains.Selections;
 using Trading.Grains.Shell;
 using Trading.Grains.Tests.Selections;
-using Trading.Proofs.Draws;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
 using Trading.Proofs.Sealing;
@@ -23,31 +23,34 @@ namespace Trading.Grains.Tests.SingleParticipant;
 /// <list type="bullet">
 /// <item><c>draw</c>: the three parties' secrets decide, and the price is the budget.</item>
 /// <item><c>quotes</c>: the lowest sealed quote wins, which is A's.</item>
+/// <item><c>choice</c>: two of the three with the best credit are drawn, and the owner honestly prefers A.</item>
 /// </list>
+/// A <c>pause</c> is an outage at the deadline.
 /// </summary>
-internal sealed class SelectionProcedure : Procedure
+internal sealed class SelectionProcedure : SingleProcedure
 {
     private const string Reason = "经核查";
 
     private static readonly Type[] Catalogue = [.. GrainJson.MembersOf(typeof(SelectionCommand))];
     private static readonly long[] Quotes = [4_000_000, 4_200_000, 4_400_000, 4_600_000];
 
-    /// <summary>The first two places that the parties' fixed secrets give when all four agencies take part.</summary>
-    private const string DrawnOrder = "BC";
+    /// <summary>What the parties' fixed secrets give when all four agencies take part.</summary>
+    private const string DrawnOrder = "BC", DrawnShortlist = "AC";
 
     private static readonly ConcurrentDictionary<(Participant, long), EnterSelection> SealedEntries = new();
     private static readonly ConcurrentDictionary<(Digest, int), string> KeyShares = new();
     private static readonly ConcurrentDictionary<Digest, SignedText> OpenedQuotes = new();
-    private static readonly ConcurrentDictionary<string, DrawEnvelopeRecord> Envelopes = new();
 
     private readonly LawInForce _law;
+    private readonly bool _pauses;
     private Selection _state = AgencySelectionFixture.Unpublished.State;
     private ImmutableList<SelectionEvent> _events = [];
 
-    public SelectionProcedure(string scenario, LawInForce law)
+    public SelectionProcedure(ScenarioTerms scenario, LawInForce law)
     {
-        var terms = AgencySelectionFixture.TermsOf(scenario == "draw" ? SelectionMode.Draw : SelectionMode.LowestQuote);
-        _law = law;
+        var mode = scenario.Has("draw") ? SelectionMode.Draw : SelectionMode.LowestQuote;
+        var terms = AgencySelectionFixture.TermsOf(scenario.Has("choice") ? SelectionMode.CreditChoice : mode);
+        (_law, _pauses) = (law, scenario.Has("pause"));
         Assert.All(
             AgencySelectionFixture.Open(terms with { ResponseDays = 3 }).Acts, one =>
                 Assert.True(Send(one.Act.Actor, one.Act.Command)));
@@ -60,10 +63,6 @@ internal sealed class SelectionProcedure : Procedure
 
     public override IReadOnlyList<Type> Commands => Catalogue;
 
-    public override IReadOnlyList<long> Amounts => [];
-
-    public override Facts Facts => HasQuotes ? FactsOfQuotes() : FactsOfDraw();
-
     public override bool IsFinished => _state.Stage is SelectionStage.Done or SelectionStage.Failed;
 
     protected override TimeSpan TimePerStep => TimeSpan.FromSeconds(1);
@@ -72,7 +71,14 @@ internal sealed class SelectionProcedure : Procedure
 
     private bool HasQuotes => _state.Terms!.HasQuotes;
 
-    public override Outcome ReadOutcome() =>
+    protected override Facts ReadFacts() => _state.Terms!.Mode switch
+    {
+        SelectionMode.Draw => new([.. Drawn(DrawnOrder)]),
+        SelectionMode.CreditChoice => FactsOfChoice(),
+        _ => FactsOfQuotes(),
+    };
+
+    protected override Outcome ReadOutcome() =>
         new(BidderOf(_state.Selected?.Party), _state.Selected is { } selected ? new Money(selected.PriceFen) : null);
 
     /// <summary>
@@ -97,8 +103,6 @@ internal sealed class SelectionProcedure : Procedure
         _ => null,
     };
 
-    public override string? StatementOf(Participant sender, string command, Choices choices) => null;
-
     public override object? BuildSpecial(Participant sender, Type command, Choices choices) => command.Name switch
     {
         nameof(EnterSelection) when sender.Role == Role.Bidder =>
@@ -107,19 +111,26 @@ internal sealed class SelectionProcedure : Procedure
             new ReleaseQuotes(
                 [.. _state.Eligible.Select(entrant => KeyShare(sender, QuoteOf(entrant.Standing.Party)))]),
         nameof(TakeRound) when _state.Stage == SelectionStage.Drawing && DrawParties.NumberOf(sender.Role) > 0 =>
-            DrawSteps(sender, choices.Pick("step", "commit_secret", "hand_in_envelope", "reveal_secret", "void"))
-                .FirstOrDefault(),
+            DrawSteps(sender, choices.Pick("step", DrawRoundSteps.Names)).FirstOrDefault(),
         _ => null,
     };
 
-    protected override IEnumerable<object?> DutiesOf(Participant participant) => participant == OtherBureau
-        ? [] : SelectionActions.Of(_state, participant.Actor, Now)!.Commands.SelectMany(
-            action => Perform(participant, action));
+    protected override IEnumerable<object?> CommandsOf(Participant participant) => participant == OtherBureau
+        ? [] : SelectionActions.Of(_state, participant.Actor, Now)!.Commands
+            .SelectMany(action => Perform(participant, action))
+            .Prepend(_pauses && participant.Role == Role.Organisation ? new AnnounceSelectionResumption() : null);
 
-    protected override bool Send(Participant sender, object command) => Send(sender.Actor, (SelectionCommand)command);
+    protected override bool SendCommand(Participant sender, object command) =>
+        Send(sender.Actor, (SelectionCommand)command);
 
     protected override void RunPlatform()
     {
+        if (_pauses && Now == AgencySelectionFixture.Deadline)
+        {
+            Now = Now.AddHours(1);
+            Send(Actor.Platform, new InterruptSelection(new(OutageCause.Down, Now.AddHours(-2), Now)));
+        }
+
         SelectionCommand? command = _state.Stage switch
         {
             SelectionStage.Entering => new CloseEntries([.. _state.Entries.Values.Select(entry => entry.Standing)]),
@@ -135,36 +146,35 @@ internal sealed class SelectionProcedure : Procedure
         key => Convert.ToBase64String(
             KeyShareSealedFile.DecryptKeyShare(quote.Header, key.Item2, holder.Person.EncryptKey)!));
 
-    private static Digest SecretOf(int party) => Digest.OfUtf8($"secret {party}");
-
     private Facts FactsOfQuotes()
     {
-        var own = Steps.Where(step => step.Command is EnterSelection).GroupBy(step => step.By).Select(steps => (
-            Bidder: steps.Key,
-            Price: new Money(SealedEntries.First(one => one.Value.Equals(steps.Last().Command)).Key.Item2)));
-        var ranked = own.OrderBy(one => one.Price.Fen).ToList();
-        return new([.. Bidders.Zip(Quotes, (bidder, fen) => (bidder, new Money(fen)))])
+        var own =
+            from steps in Steps.Where(step => step.Command is EnterSelection).GroupBy(step => step.By)
+            let fen = SealedEntries.First(one => one.Value.Equals(steps.Last().Command)).Key.Item2
+            orderby fen
+            select new Place(steps.Key, new(fen));
+        return new([.. Bidders.Zip(Quotes, (bidder, fen) => new Place(bidder, new(fen)))])
         {
-            Alternatives = [.. ranked.Take(ranked.TakeWhile(one => one.Bidder == Deviant).Count() + 1)],
+            Alternatives = Deviant?.Role == Role.Bidder ? [[.. own]] : [],
         };
     }
 
-    /// <summary>
-    /// Another pool, or other commitments, give another random order. That is harmless only if it happens before any
-    /// secret is revealed, when nobody can know either result.
-    /// </summary>
-    private Facts FactsOfDraw()
+    /// <summary>The owner may choose either agency of the shortlist.</summary>
+    private Facts FactsOfChoice()
     {
-        var budget = new Money(_state.Terms!.BudgetFen);
-        var rounds = Steps.Where(step => step.Command is TakeRound)
-            .Select(step => (step.By, ((TakeRound)step.Command!).Step));
-        var blind = rounds.TakeWhile(round => round.Step is not RevealSecret).ToList();
-        var isAnotherDraw = _state.Entries.Count < Bidders.Length
-            || blind.Exists(
-                round => round.Step is RecoverSecret || !Cast.Contains(round.By) || round.By == OtherBureau);
-        var order = isAnotherDraw && _state.Drawn is { } drawn
-            ? drawn.Order.Select(party => BidderOf(party)!) : DrawnOrder.Select(letter => Bidders[letter - 'A']);
-        return new([.. order.Select(bidder => (bidder, budget))]);
+        List<Place> places = [.. Drawn(DrawnShortlist).OrderBy(one => one.Bidder.Name)];
+        return new(places) { Alternatives = Deviant == Tenderee ? [places[1..]] : [] };
+    }
+
+    /// <summary>Another pool gives another random order too.</summary>
+    private IEnumerable<Place> Drawn(string usual)
+    {
+        var rounds = Steps.Where(step => step.Command is TakeRound).Select(step => (step.By, ((TakeRound)step.Command!).Step));
+        var isAnotherDraw = _state.Entries.Count < Bidders.Length || DrawRoundSteps.IsAnotherDraw(rounds);
+        var drawn = _events.OfType<AgenciesListed>().LastOrDefault()?.Parties ?? _state.Drawn?.Order;
+        var order = isAnotherDraw && drawn is { } parties
+            ? parties.Select(party => BidderOf(party)!) : usual.Select(letter => Bidders[letter - 'A']);
+        return order.Select(bidder => new Place(bidder, new(_state.Terms!.BudgetFen)));
     }
 
     private IEnumerable<object?> Perform(Participant participant, string action) => action switch
@@ -173,6 +183,7 @@ internal sealed class SelectionProcedure : Procedure
             [Routine(participant, action)],
         "release_quotes" or "accept_selection" or "record_contract" or "confirm_contract" =>
             [Routine(participant, action)],
+        "choose_agency" => Bidders.Select(one => new ChooseAgency(one.Party, Reason)),
         "return_selection" => [new ReturnSelection("长期停滞")],
         "report_service" => [new ReportService()],
         "rate_service" => [new RateService(new(5, 5, 5))],
@@ -182,59 +193,15 @@ internal sealed class SelectionProcedure : Procedure
         _ => _state.Stage == SelectionStage.Drawing ? DrawSteps(participant, action) : [],
     };
 
-    private IEnumerable<TakeRound> DrawSteps(Participant sender, string step)
-    {
-        var (party, person, draw, rounds) =
-            (DrawParties.NumberOf(sender.Role), sender.Person, _state.DrawNumber, _state.Rounds);
-        if (step == "commit_secret")
-        {
-            var commitment = new DrawCommitRecord(
-                draw, party, DrawParties.DrawRoleOf(sender.Role), DrawCommitment.Of(SecretOf(party), draw), 
-                EnvelopeOf(party, Steps.Count).Sm3(),
-                AgencySelectionFixture.Deadline);
-            return [new(new CommitSecret(person.SignStatement(commitment), person.Pem, person.EncryptPem))];
-        }
-
-        int[] others = [.. Enumerable.Range(1, 3).Where(other => other != party && !rounds.Reveals.ContainsKey(other))];
-        return step switch
-        {
-            "hand_in_envelope" => [new(new HandInEnvelope(person.SignStatement(EnvelopeOf(party))))],
-            "reveal_secret" => [new(new RevealSecret(SecretOf(party)))],
-            "recover_secret" when rounds.IsRevealing =>
-                from other in others
-                let share = DrawEnvelope.OpenShare(EnvelopeOf(other), party, person.EncryptKey)
-                where share is not null
-                select new TakeRound(new RecoverSecret(other, Convert.ToBase64String(share))),
-            "recover_secret" or "void" =>
-                others.Select(other => new TakeRound(new RecoverSecret(other, DrawRoundRules.NoShare))),
-            _ => [],
-        };
-    }
-
-    private DrawEnvelopeRecord EnvelopeOf(int party) =>
-        EnvelopeOf(party, Math.Max(0, Steps.FindLastIndex(step => IsCommitment(step, party))));
-
-    /// <summary>A party addresses its envelope to the people who had last committed for the others by then.</summary>
-    private DrawEnvelopeRecord EnvelopeOf(int party, int earlierSteps)
-    {
-        var receivers = new[] { Host, Tenderee, Supervisor }.Select((usual, n) => (
-            Party: n + 1, Holder: Steps.Take(earlierSteps)
-                .LastOrDefault(step => IsCommitment(step, n + 1))?.By ?? usual))
-            .Where(one => one.Party != party).ToList();
-        return Envelopes.GetOrAdd($"{_state.DrawNumber} {string.Join(' ', receivers)}", _ => DrawEnvelope.Seal(
-            _state.DrawNumber, party, SecretOf(party), 2,
-            receivers.ToDictionary(one => one.Party, one => one.Holder.Person.Encrypt)));
-    }
-
-    private static bool IsCommitment(Step step, int party) =>
-        step.Command is TakeRound { Step: CommitSecret } && DrawParties.NumberOf(step.By.Role) == party;
+    private IEnumerable<TakeRound> DrawSteps(Participant sender, string step) =>
+        new DrawRoundSteps(this, _state.DrawNumber, _state.Rounds).Of(sender, step).Select(one => new TakeRound(one));
 
     private EnterSelection Entry(Participant agency, long fen)
     {
         var number = Array.IndexOf(Bidders, agency) + 1;
         return HasQuotes
             ? SealedEntries.GetOrAdd((agency, fen), _ => AgencySelectionFixture.Entry(_state, number, fen))
-            : AgencySelectionFixture.Entry(_state, number, fen);
+            : new(null, AgencySelectionFixture.Standing(number, credit: 101 - number), null);
     }
 
     private SealedQuote QuoteOf(PartyId agency) => _state.Entries[agency.Value].Quote!;

@@ -15,23 +15,34 @@ using Trading.Grains.Tests.Auctions;
 using Trading.Grains.Tests.Ledgers;
 using Trading.Proofs.Primitives;
 using Trading.Proofs.Records;
+using Trading.Proofs.Sealing;
 using static Trading.Grains.Tests.SingleParticipant.Participant;
 
 namespace Trading.Grains.Tests.SingleParticipant;
 
 /// <summary>
-/// A sale of land from its signed notice to the certificate, starting at 3,000,000 yuan, with post-qualification. A, B
-/// and C pay deposits. This part holds the facts of each scenario and the server's work.
+/// A sale from its signed notice to the certificate, starting at 3,000,000 yuan, with post-qualification. A, B and C pay
+/// deposits. D would offer the most, but has paid nothing. This part holds the facts and the server's work.
 /// <list type="bullet">
-/// <item><c>land</c>: B outbids A with its limit of 3,100,000, which is the reserve, and A wins at 3,200,000.</item>
-/// <item><c>land-unopposed</c>: there is no reserve, and only A offers, so it buys at the starting price.</item>
+/// <item>By default, B outbids A with its limit of 3,100,000, which is the reserve, and A wins at 3,200,000.</item>
+/// <item><c>unopposed</c>: there is no reserve, and only A offers, so it buys at the starting price.</item>
+/// <item><c>priority</c>: bidding has a maximum length, and B matches each offer of A, whose limit is 3,200,000.</item>
+/// <item><c>lottery</c>, <c>final-offers</c>: both reach the cap of 3,200,000, and that rule decides.</item>
+/// <item><c>joint</c>: A bids together with C. <c>pause</c>: the host pauses the countdown once.</item>
+/// <item><c>guarantee</c>: A's deposit is a guarantee, which finance enters by hand.</item>
 /// </list>
 /// </summary>
-internal sealed partial class SaleProcedure : Procedure
+internal sealed partial class SaleProcedure : SingleProcedure
 {
     private static readonly Money Start = Money.FromYuan(3_000_000), Increment = Money.FromYuan(100_000);
+    private static readonly Money Cap = Money.FromYuan(3_200_000);
     private static readonly Participant[] Buyers = Bidders[..3];
+
+    /// <summary>The sealed final offers of A and B, followed by a deviant's.</summary>
+    private static readonly long[] FinalOffers = [3_500_000, 3_300_000, 3_600_000, 3_200_000];
+
     private static readonly ConcurrentDictionary<(string, Digest), object> SealedWork = new();
+    private static readonly ConcurrentDictionary<Digest, Money> SealedAmounts = new();
 
     private static readonly Type[] Catalogue =
     [
@@ -39,16 +50,23 @@ internal sealed partial class SaleProcedure : Procedure
             .SelectMany(GrainJson.MembersOf),
     ];
 
-    private readonly bool _isContested;
+    private readonly ScenarioTerms _terms;
     private SimulatedSale _sale;
 
-    public SaleProcedure(string scenario, LawInForce law)
+    public SaleProcedure(ScenarioTerms scenario, LawInForce law)
     {
-        (_isContested, _sale) = (scenario == "land", new() { Law = law, Now = AuctionFixture.Noon });
-        var terms = (_isContested ? SealedPriceFixture.WithReserve : AuctionFixture.Sale) with
+        (_terms, _sale) = (scenario, new() { Law = law, Now = AuctionFixture.Noon });
+        var (hasPriority, hasFinalOffers) = (scenario.Has("priority"), scenario.Has("final-offers"));
+        var terms = AuctionFixture.Sale with
         {
-            Pack = "land/2026", Ladder = new(Start, Increment), ListingStart = Now.AddDays(22),
-            ListingEnd = Now.AddDays(36),
+            Pack = hasPriority ? "state-assets-minor/2026" : "land/2026",
+            Ladder = new(
+                Start, Increment, Ceiling: HasCap ? Cap : null,
+                AfterCeiling: hasFinalOffers ? CeilingRule.HighestOffer : CeilingRule.Lottery),
+            HasReserve = HasReserve, Keepers = HasReserve || hasFinalOffers ? SealedPriceFixture.WithReserve.Keepers : null,
+            Priority = hasPriority ? [Buyers[1].Party] : [], Times = new(LongestSeconds: hasPriority ? 300 : 0),
+            ListingStart = Now.AddDays(22), ListingEnd = Now.AddDays(36), AllowsJointBids = scenario.Has("joint") ? true : null,
+            AcceptsGuarantees = HasGuarantee ? true : null,
             CureDays = 5, PostQualification = PostQualification.Forfeit, Authority = Supervisor.Party,
         };
         var ledger = new OpenLedger(null, null, AuctionFixture.Id, LedgerFixture.CentreAccount, Digest.OfUtf8("codes"));
@@ -65,33 +83,31 @@ internal sealed partial class SaleProcedure : Procedure
 
     public override IReadOnlyList<long> Amounts { get; } = [1_500_000, 600_000, 300_000, 3_000_000, 5_000_000, 500];
 
-    /// <summary>If a bidder offers or stays away as it likes, the highest offer wins.</summary>
-    public override Facts Facts => new([(Buyers[0], _isContested ? Start + Increment + Increment : Start)])
-    {
-        ForfeitsOnDefault = true,
-        WinnerPays = true,
-        Alternatives =
-        [
-            .. Steps.Where(step => step.Command is MakeOffer)
-                .Select(step => (step.By,
-                    Price: new Money(OfferRecord.Parse(((MakeOffer)step.Command!).Statement.Text).PriceFen)))
-                .OrderByDescending(offer => offer.Price.Fen).Take(1),
-        ],
-    };
-
     public override bool IsFinished =>
         Finance.IsSettled && (!IsSold ? Auction.Result is not null : _sale.Contract.Certificate is not null);
 
     public override IReadOnlyList<Participant> Present { get; } =
-        [Tenderee, Host, Cashier, Accountant, .. Buyers, Reception, Witness, Supervisor, OtherBureau];
+        [Tenderee, Host, Cashier, Accountant, .. Bidders, Reception, Witness, Supervisor, OtherBureau];
 
     protected override TimeSpan TimePerStep => TimeSpan.FromSeconds(1);
 
-    protected override DateTimeOffset? NextMoment =>
-        Auction is { Result: null, Moments: { } moments } && !Auction.IsPausedAt(Now)
-        ? new DateTimeOffset?[] { moments.Listing, moments.Asking, moments.Bidding, moments.End }.FirstOrDefault(
-            at => at > Now)
-        : Auction.GoesOnAt > Now ? Auction.GoesOnAt : null;
+    public override DateTimeOffset? Countdown => Stage == AuctionStage.Bidding ? Auction.Moments!.End : null;
+
+    protected override DateTimeOffset? NextMoment
+    {
+        get
+        {
+            DateTimeOffset?[] phases = Auction is { Result: null, Moments: { } moments } && !Auction.IsPausedAt(Now)
+                ? [moments.Listing, moments.Asking, moments.Bidding, moments.End] : [];
+            return phases.Append(Auction.GoesOnAt).Append(BiddersReadyAt).Where(at => at > Now).Min();
+        }
+    }
+
+    private bool HasCap => _terms.Has("lottery", "final-offers");
+
+    private bool HasGuarantee => _terms.Has("guarantee");
+
+    private bool HasReserve => !HasCap && !_terms.Has("unopposed", "priority");
 
     private Auction Auction => _sale.Auction;
 
@@ -100,8 +116,9 @@ internal sealed partial class SaleProcedure : Procedure
     private bool IsSold =>
         Stage is AuctionStage.Sold or AuctionStage.Confirmed && _sale.Contract.Ended is not { IsTerminated: true };
 
-    private FinanceOffice Finance => new(_sale.Ledger, Buyers)
+    private FinanceOffice Finance => new(_sale.Ledger, HasGuarantee ? Buyers[1..] : Buyers)
     {
+        PaidAt = AuctionFixture.Noon.AddHours(-1),
         TransferredByHand =
         [
             .. from step in Steps
@@ -114,31 +131,15 @@ internal sealed partial class SaleProcedure : Procedure
         ],
     };
 
-    /// <summary>
-    /// The money that the buyer has really transferred. Only its honest payments have a transfer behind them.
-    /// </summary>
-    private Money Transferred =>
-        Money.Sum(Steps.Where(step => !step.IsDeviation).Select(step => step.Command).OfType<NotePayment>()
-            .Select(one => one.Amount));
+    /// <summary>The buyer's real transfers. Only its honest payments have one behind them.</summary>
+    private IEnumerable<NotePayment> Transfers =>
+        Steps.Where(step => !step.IsDeviation).Select(step => step.Command).OfType<NotePayment>();
 
     public override Procedure Copy()
     {
         var copy = (SaleProcedure)base.Copy();
         copy._sale = _sale.Copy();
         return copy;
-    }
-
-    public override Outcome ReadOutcome()
-    {
-        var (sold, finance, contract) = (Auction.Result as AssetSold, Finance, _sale.Contract);
-        var price = contract.Entered is null ? sold?.Price : contract.Total;
-        var countsAsPaid = Auction.Paid is not null || contract.Certificate is not null;
-        return new(IsSold ? BidderOf(sold!.Buyer) : null, price)
-        {
-            Awardees = sold is null ? [] : [BidderOf(sold.Buyer)!],
-            Deposits = [.. Buyers.Select(buyer => (buyer, finance.FateOf(buyer)))],
-            Unpaid = countsAsPaid ? price!.Value - Transferred - AppliedDeposit(finance) : Money.Zero,
-        };
     }
 
     public override IEnumerable<string> Alerts() =>
@@ -173,11 +174,19 @@ internal sealed partial class SaleProcedure : Procedure
     public override object? BuildSpecial(Participant sender, Type command, Choices choices) => command.Name switch
     {
         nameof(SignTerms) => Consent(sender),
-        nameof(SealReserve) when _isContested =>
+        nameof(SealReserve) when HasReserve =>
             Once("seal", Auction.Terms!.ToDigest(), () => SealedPriceFixture.Reserve(Auction, Start + Increment)),
-        nameof(ReleasePrices) when Auction.Sealed.Reserve is { } reserve && (sender == Host || sender == Supervisor) =>
-            Once(sender.Name, reserve.Price.File,
-                () => SealedPriceFixture.KeyShareRelease(Auction, sender == Host ? 1 : 2)),
+        nameof(ReleasePrices) when sender == Host || sender == Supervisor =>
+            Once(sender.Name, SealedFiles, () => SealedPriceFixture.KeyShareRelease(Auction, sender == Host ? 1 : 2)),
+        nameof(SealFinalOffer) when Stage == AuctionStage.FinalOffer && Auction.BidderOf(sender.Party) is { } bidder =>
+            FinalOffer(sender, bidder.Number, choices.Pick("price", [FinalOffers[sender == Buyers[0] ? 0 : 1], .. FinalOffers])),
+        nameof(DrawLots) when Stage == AuctionStage.Lottery =>
+            Lottery(sender, choices.Pick("step", DrawRoundSteps.Names)).FirstOrDefault(),
+        nameof(NotePayment) when choices.Pick("repeats", false, true) && Transfers.LastOrDefault() is { } paid => paid with
+        {
+            Number = choices.Pick("number", 2, 1),
+            Reference = choices.Pick("reference", paid.Reference, paid.Reference.ToLowerInvariant()),
+        },
 
         // A notice that changed every term at once would nearly always be refused.
         nameof(AmendAuction) when choices.Pick("changes_one_amount", false, true) => new AmendAuction(
@@ -200,7 +209,7 @@ internal sealed partial class SaleProcedure : Procedure
         _ => ContractTasksOf(sender).FirstOrDefault(task => task.Command == command)?.Text,
     };
 
-    protected override bool Send(Participant sender, object command)
+    protected override bool SendCommand(Participant sender, object command)
     {
         var (before, actor) = (_sale.Events.Count, sender.Actor);
         var isAccepted = command switch
@@ -214,7 +223,10 @@ internal sealed partial class SaleProcedure : Procedure
             ReturnDeposit one => RefundByHand(actor, one),
             PayOutDeposit one =>
                 _sale.Send(actor, one with { IsInLedger = _sale.Reconciliation.IsInLedger(one.Party) }),
-            SetOffDeposit one => _sale.Send(actor, one with { Amount = Creditable(one.Party) }),
+            SetOffDeposit one => _sale.Send(actor, one with
+            {
+                Amount = Creditable(one.Party), IsUnproven = !_sale.Reconciliation.CanPay(one.Party),
+            }),
             DepositCommand one => _sale.Send(actor, one),
             LedgerCommand one => WithFacts(one) is { } prepared && _sale.Send(actor, prepared),
             _ => _sale.Send(actor, (ContractCommand)command),
@@ -225,10 +237,10 @@ internal sealed partial class SaleProcedure : Procedure
 
     protected override void RunPlatform()
     {
-        if (Stage == AuctionStage.Reserve && Auction.Sealed is { Halves.Count: 2, Reserve.Price: var price })
+        if (Stage == AuctionStage.Reserve && Auction.Sealed.Halves.Count == 2)
         {
-            _sale.Send(Actor.Platform,
-                Once("open", price.File, () => new OpenPrices([SealedPriceFixture.Read(Auction, price, 0)])));
+            var prices = Auction.Sealed.All.Values.Select((price, index) => SealedPriceFixture.Read(Auction, price, index));
+            _sale.Send(Actor.Platform, Once("open", SealedFiles, () => new OpenPrices([.. prices])));
         }
 
         if (Stage == AuctionStage.Ended)
@@ -260,10 +272,22 @@ internal sealed partial class SaleProcedure : Procedure
     private static T Once<T>(string work, Digest subject, Func<T> make)
         where T : class => (T)SealedWork.GetOrAdd((work, subject), _ => make());
 
-    private static Money AppliedDeposit(FinanceOffice finance) =>
-        Buyers.Any(buyer => finance.FateOf(buyer) == DepositFate.Applied) ? AuctionFixture.Sale.Deposit : Money.Zero;
-
     private static Money Raise(Choices choices) => new(Increment.Fen * choices.Pick("extra_steps", 0, 1, 20));
+
+    private Digest SealedFiles => Digest.OfUtf8(string.Join(' ', Auction.Sealed.All.Values.Select(price => price.File)));
+
+    private SealFinalOffer FinalOffer(Participant sender, int number, long yuan)
+    {
+        var record = new OfferRecord(AuctionFixture.Id, number, yuan * 100, Auction.Top!.Height, Auction.Moments!.Bidding);
+        var offer = Once($"{sender} {record.ToText()}", Auction.Terms!.ToDigest(), () =>
+            new SealFinalOffer(SealedPriceFixture.Seal(Auction, SealPart.Price, sender.Person, record)));
+        SealedAmounts[offer.Offer.File] = Money.FromYuan(yuan);
+        return offer;
+    }
+
+    private IEnumerable<DrawLots> Lottery(Participant sender, string? step) =>
+        new DrawRoundSteps(this, $"{AuctionFixture.Id}.{Auction.VoidLotteries + 1}", Auction.Lottery).Of(sender, step)
+            .Select(one => new DrawLots(one));
 
     private Money Amount(Choices choices) => Money.FromYuan(choices.Pick("amount", [.. Amounts]));
 
@@ -278,8 +302,7 @@ internal sealed partial class SaleProcedure : Procedure
         _sale.Contract.Entered is null
             ? [] : ContractTask.Of(_sale.Contract, participant.Actor, _sale.Law.Calendar, Now);
 
-    private Deposit? Registered(PartyId party) => _sale.Events.OfType<DepositEntered>().Any(one => one.Party == party)
-        ? _sale.DepositOf(party) : null;
+    private Deposit? Registered(PartyId party) => _sale.Reconciliation.Entries.FirstOrDefault(one => one.Party == party);
 
     private Money? Creditable(PartyId party) =>
         Stage == AuctionStage.Confirmed && _sale.Contract is { Entered: not null, SignedOn: not null } contract
@@ -337,5 +360,6 @@ internal sealed partial class SaleProcedure : Procedure
         _ => command,
     };
 
-    private ImportStatement Statement() => Finance.Statement(new(null, AuctionFixture.Sale.Deposit, null));
+    private ImportStatement Statement() =>
+        Finance.Statement(new(Auction.Moments!.PayUntil, AuctionFixture.Sale.Deposit, null));
 }

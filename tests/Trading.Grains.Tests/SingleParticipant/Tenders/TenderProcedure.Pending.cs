@@ -14,8 +14,8 @@ internal sealed partial class TenderProcedure
     /// <param name="tried">The tasks that were accepted in the previous state. They are not tried again.</param>
     public string? CheckPendingTasks(ISet<PendingTask> tried, Random random)
     {
-        var violation = PendingTaskChecks.FindViolation(
-            Tender, _centre.TenderEvents, Now, _ => ContractTasksOf(Participant.Supervisor).Any(task => task.Command == "decide_contract"));
+        var violation = PendingTaskChecks.FindViolation(Tender, Centre.TenderEvents, Now, lot =>
+            new TenderLot(this, lot).ContractTasksOf(Participant.Supervisor).Any(task => task.Command == "decide_contract"));
         var ready = PendingTasks.Of(Tender, Now).Where(one => one.IsReady && one.Role != Role.Platform).ToHashSet();
         tried.IntersectWith(ready);
         return violation ?? ready.Where(tried.Add).Where(one => !IsAccepted(one, random))
@@ -24,15 +24,16 @@ internal sealed partial class TenderProcedure
 
     private bool IsAccepted(PendingTask pending, Random random)
     {
+        var run = (TenderProcedure)Copy();
+        var lot = new TenderLot(run, pending.Task.Lot ?? Case.Lots[0]);
         var owner = pending switch
         {
-            { Seat: { } seat } => Seated.ElementAt(seat - 1),
-            { Custodian: { } number } => Custodians[number - 1],
-            _ => Parties.First(one => one.Role == pending.Role && (pending.Bidder ?? one.Party) == one.Party),
+            { Seat: { } seat } => lot.Members.ElementAt(seat - 1),
+            { Custodian: { } number } => TenderCast.Custodians[number - 1],
+            _ => TenderCast.Parties.First(one => one.Role == pending.Role && (pending.Bidder ?? one.Party) == one.Party),
         };
-        var run = (TenderProcedure)Copy();
         var command = Commands.First(type => CommandGenerator.NameOf(type) == pending.Task.Command);
-        var isAccepted = run.CommandsFor(owner, pending.Task.Command).Any(one => one is not null && run.Send(owner, one))
+        var isAccepted = Address(run.CommandsFor(lot, owner, pending.Task), lot.Id).Any(one => run.Send(owner, one))
             || run.Deviate(owner, command, new Choices())
             || Search.TryCommand(run, owner, command, random, fewTries: 24) is not null;
         LastRefusal = run.LastRefusal;
@@ -40,12 +41,12 @@ internal sealed partial class TenderProcedure
     }
 
     /// <summary>Adds the tasks that the honest participants leave undone or postpone.</summary>
-    private IEnumerable<object?> CommandsFor(Participant owner, string task) => task switch
+    private IEnumerable<object?> CommandsFor(TenderLot lot, Participant owner, OpenTask task) => task.Command switch
     {
-        "accept_custody" => [TestedCustody(owner)],
+        "accept_custody" => [TestedCustody(lot, owner)],
         "publish_answers" => [AllAnswers(owner)],
-        "hand_over" => [Routine(owner, task) is HandOver one ? one with { To = Role.Attestation } : null],
-        _ => Perform(owner, task),
+        "hand_over" => [lot.Routine(owner, task.Command) is HandOver one ? one with { To = Role.Attestation } : null],
+        _ => owner.IsMember ? lot.PerformAsMember(owner, task.Command) : lot.Perform(owner, task),
     };
 
     private PublishAnswers AllAnswers(Participant owner)
@@ -60,11 +61,11 @@ internal sealed partial class TenderProcedure
         return new(Statement: owner.Person.SignStatement(record), Certificate: owner.Person.Pem);
     }
 
-    private AcceptCustody TestedCustody(Participant owner)
+    private AcceptCustody TestedCustody(TenderLot lot, Participant owner)
     {
-        var (number, value, policy) = (Array.IndexOf(Custodians, owner) + 1, Digest.OfUtf8("test"), Tender.Notice!.PolicySm3);
-        var (key, digest) = (owner.Person.Encrypt, CustodyTest.Sm3Of(number, value));
-        Send(owner, new AskCustodyTest(new(digest, Convert.ToBase64String(CustodyTest.Build(policy, number, value, key)))));
+        var (number, value) = (Array.IndexOf(TenderCast.Custodians, owner) + 1, Digest.OfUtf8("test"));
+        var (policy, key, digest) = (Tender.Notice!.PolicySm3, owner.Person.Encrypt, CustodyTest.Sm3Of(number, value));
+        lot.Send(owner, new AskCustodyTest(new(digest, Convert.ToBase64String(CustodyTest.Build(policy, number, value, key)))));
         var record = new CustodyRecord(Tender.Id.Value, policy, number, key.Id, digest, value, Now);
         return new(owner.Person.SignStatement(record), owner.Person.Pem);
     }

@@ -14,7 +14,8 @@ public sealed class NextActorTests
     /// <summary>How many honest steps are checked after a detour.</summary>
     private const int StepsAfterDetour = 12;
 
-    private static readonly string[] Names = ["works", "procurement", "works-excuse", "procurement-forgery"];
+    private static readonly string[] Names =
+        ["works+slip+objection", "procurement", "works+excuse", "procurement+forgery", "procurement+blind", "works+graded"];
 
     public static TheoryData<string> Scenarios => new(Names);
 
@@ -51,19 +52,20 @@ public sealed class NextActorTests
         }).CheckSeeded(GeneratedCases.Count(3, "TRADING_SEQUENCES"));
 
     [Fact]
-    public void Every_state_after_a_random_detour_names_somebody_whose_action_is_accepted() =>
-        Prop.ForAll(Gen.Choose(0, int.MaxValue).ToArbitrary(), seed =>
+    public void Every_state_after_a_random_detour_names_somebody_whose_action_is_accepted()
+    {
+        var random = new Random(SingleParticipantTests.Seed);
+        var search = new Search([.. Names.Select(name => Scenario.Of(name))], random, archiveEvery: 0);
+        for (var number = 0; number < GeneratedCases.Count(60, "TRADING_SEQUENCES"); number++)
         {
-            var random = new Random(seed);
-            var scenario = Scenario.Of(Names[random.Next(Names.Length)]);
-            var deviant = random.GetItems([.. scenario.States[0].Cast], 1)[0];
-            var (run, moves) = Search.Generate(scenario, deviant, random);
-            var tried = new HashSet<PendingTask>();
+            var (scenario, run, moves) = search.Generate();
+            var (tried, sequence) = (new HashSet<PendingTask>(), new Sequence(scenario.Name, run.Deviant!.Name, moves));
             for (var step = 0; step < StepsAfterDetour; step++)
             {
                 var violation = ((TenderProcedure)run).CheckPendingTasks(tried, random);
-                Assert.True(violation is null, $"{violation} After {run.Position} in: {new Sequence(scenario.Name, deviant.Name, moves)}");
+                Assert.True(violation is null, $"{violation} After {run.Position} in: {sequence}");
                 run.Advance();
             }
-        }).CheckSeeded(GeneratedCases.Count(60, "TRADING_SEQUENCES"));
+        }
+    }
 }

@@ -19,7 +19,18 @@ internal sealed partial class SaleProcedure
     /// </summary>
     private const int Patience = 4;
 
-    protected override IEnumerable<object?> DutiesOf(Participant participant) =>
+    /// <summary>
+    /// A bidder in the room needs ten seconds to answer an offer. After a pause of half an hour it has left, and needs
+    /// twenty minutes from the announcement to come back.
+    /// </summary>
+    private DateTimeOffset? BiddersReadyAt => Steps.Select((step, index) => step.Command switch
+    {
+        MakeOffer => step.At.AddSeconds(10),
+        ResumeAuction when step.At - PausedBefore(index) > TimeSpan.FromMinutes(30) => OfficeHours.From(step.At).AddMinutes(20),
+        _ => (DateTimeOffset?)null,
+    }).Max();
+
+    protected override IEnumerable<object?> CommandsOf(Participant participant) =>
         (participant.Role switch
         {
             Role.Tenderee => SellerDuties(),
@@ -34,11 +45,15 @@ internal sealed partial class SaleProcedure
         .Select(hearing => Answer(participant, hearing)))
         .Concat(AuctionActions.Of(Auction, participant.Actor, Now)?.Command is { } action
             ? [Perform(participant, action)] : [])
+        .Concat(Lottery(participant, AuctionActions.OfLottery(Auction, participant.Actor, Now)?.Command))
         .Concat(ContractTasksOf(participant).SelectMany(task => Perform(participant, task)));
 
-    /// <summary>Whether terms still have the amounts that the seller signed first.</summary>
+    /// <summary>Whether terms have the amounts that the seller signed first, and end in working hours.</summary>
     private bool AreFaithful(AuctionTerms terms) => Auction.Announced!.Terms is var first
-        && (terms.Ladder, terms.Deposit, terms.Basis) == (first.Ladder, first.Deposit, first.Basis);
+        && (terms.Ladder, terms.Deposit, terms.Basis) == (first.Ladder, first.Deposit, first.Basis)
+        && OfficeHours.Include(terms.ListingEnd);
+
+    private DateTimeOffset? PausedBefore(int index) => Steps.Take(index).LastOrDefault(step => step.Command is PauseAuction)?.At;
 
     /// <summary>The only allegation that can be true is that the deviant has defaulted.</summary>
     private AuctionCommand? Answer(Participant participant, AuctionHearing hearing)
@@ -56,20 +71,27 @@ internal sealed partial class SaleProcedure
             ? Consent(Tenderee, proposed) : null;
         yield return actions?.Terms is not null && AreFaithful(Auction.Terms!) ? Consent(Tenderee) : null;
         yield return _sale.Contract is { Entered: not null, SignedOn: not null } contract
-            ? new SetOffDeposit(contract.Basis.Winner) : null;
+            && contract.Unpaid.All(one => one.Claimed == Money.Zero) ? new SetOffDeposit(contract.Basis.Winner) : null;
     }
 
     private IEnumerable<object?> BuyerDuties(Participant buyer)
     {
-        yield return Stage == AuctionStage.Announced || Stage == AuctionStage.Listing
-            ? Auction.HasApplied(buyer.Party) ? null : new ApplyToBid(buyer.Person.Pem) : null;
+        var mayApply = Stage is AuctionStage.Announced or AuctionStage.Listing && !Auction.HasApplied(buyer.Party);
+        yield return mayApply ? Application(buyer) : null;
         var contract = _sale.Contract;
         foreach (var due in contract.Entered is not null && contract.Basis.Winner == buyer.Party ? contract.Unpaid : [])
         {
             var isDueSoon = due.Ground == PaymentGround.Instalment && due.Since <= Today.AddDays(6);
-            yield return isDueSoon ? new NotePayment(due.Number, due.Open - due.Claimed, Today, BankReference) : null;
+            yield return isDueSoon ? new NotePayment(due.Number, due.Open - due.Claimed, Today, $"HK{Steps.Count:000000}") : null;
         }
     }
+
+    private AuctionCommand Application(Participant buyer) => (_terms.Has("joint"), buyer.Name) switch
+    {
+        (true, "A") => new ApplyToBid(buyer.Person.Pem) { Partners = [new(Buyers[2].Party, 40)] },
+        (true, "C") => new JoinBid(Buyers[0].Party, 40),
+        _ => new ApplyToBid(buyer.Person.Pem),
+    };
 
     /// <summary>The host first pursues the party that the product names as late, as its page suggests.</summary>
     private IEnumerable<object?> HostDuties(Participant host)
@@ -77,8 +99,10 @@ internal sealed partial class SaleProcedure
         var isOpen = AuctionRules.Open.Contains(Stage);
         yield return isOpen && !Auction.Consents.ContainsKey(host.Party) && AreFaithful(Auction.Terms!)
             ? Consent(host) : null;
-        yield return Stage == AuctionStage.Paused && Auction.GoesOnAt is null && host != Deviant
-            ? new ResumeAuction() : null;
+        yield return _terms.Has("pause") && Stage == AuctionStage.Bidding && !HasSent<PauseAuction>()
+            ? new PauseAuction("系统检查") : null;
+        yield return Stage == AuctionStage.Paused && Auction.GoesOnAt is null && IdleWaits > 0
+            ? new ResumeAuction(OfficeHours.From(Now, TimeSpan.FromHours(2)).AddMinutes(31)) : null;
         if (IdleWaits < Patience || !IsSold || Deviant is null)
         {
             yield break;
@@ -98,6 +122,7 @@ internal sealed partial class SaleProcedure
     [
         .. from bidder in Auction.Bidders.Values
            where !bidder.IsAdmitted && (bidder.TurnedAway is null || officer != Deviant)
+           where Registered(bidder.By.Party) is { Unconfirmed: null }
            select new AdmitBidder(bidder.Number, null),
         Auction.AwaitsReview ? new ReviewBuyer(true, Reason) : null,
     ];
@@ -113,8 +138,26 @@ internal sealed partial class SaleProcedure
         var batches = Finance.DutiesOf(
             payment => Auction.Result is not null && !duties.Any(duty => duty.IsNeeded && duty.Covers(payment)), Today,
             corrects: officer != Deviant);
-        return officer == Deviant ? batches : FalseRefundCorrections().Concat(batches);
+        return (officer == Deviant ? [] : Checks().Concat(FalseRefundCorrections())).Append(GuaranteeDuty()).Concat(batches);
     }
+
+    private DepositCommand? GuaranteeDuty() => (HasGuarantee, Registered(Buyers[0].Party)) switch
+    {
+        (false, _) => null,
+        (_, null or { Returned: CommandGenerator.Text }) when AuctionRules.Open.Contains(Stage) =>
+            new EnterDeposit(Buyers[0].Party, AuctionFixture.Sale.Deposit, BankReference)
+            {
+                GuaranteeUntil = Today.AddDays(300),
+            },
+        (_, { AwaitsPayout: true }) => new PayOutDeposit(Buyers[0].Party, BankReference),
+        _ => null,
+    };
+
+    /// <summary>A colleague confirms only an entry that has a real transfer behind it.</summary>
+    private IEnumerable<object?> Checks() =>
+        from deposit in _sale.Reconciliation.Entries
+        where deposit.AwaitsConfirmation
+        select new ConfirmDeposit(deposit.Party, deposit.Amount, deposit.Reference, deposit.Reference == BankReference);
 
     /// <summary>
     /// A refund that was recorded by hand cannot be undone. Once the product has warned of it, a colleague enters the
@@ -124,12 +167,16 @@ internal sealed partial class SaleProcedure
     {
         var falseRefunds = Steps.Where(step => step.IsDeviation).Select(step => step.Command).OfType<ReturnDeposit>()
             .ToList();
-        var unpaid = Buyers.Where(buyer => Finance.TransferredByHand.All(one => one.Bidder != buyer)
+        var unpaid = Buyers.Skip(HasGuarantee ? 1 : 0).Where(buyer => Finance.TransferredByHand.All(one => one.Bidder != buyer)
             && Finance.FateOf(buyer) != DepositFate.Refunded).Select(buyer => buyer.Party);
         foreach (var party in falseRefunds.Count > 0
             ? falseRefunds.Select(refund => refund.Party).Intersect(unpaid) : [])
         {
-            var deposit = _sale.DepositOf(party);
+            if (Registered(party) is not { } deposit)
+            {
+                continue;
+            }
+
             if (deposit is { Reference: CommandGenerator.Text, Status: DepositStatus.Held })
             {
                 // A false entry can be cancelled only by recording its refund.
@@ -163,6 +210,9 @@ internal sealed partial class SaleProcedure
     private object? Perform(Participant participant, string action) => action switch
     {
         "seal_reserve" or "sign_letter" => Routine(participant, action),
+        "go_on" or "make_offer" or "seal_final_offer" when Now < BiddersReadyAt => null,
+        "seal_final_offer" => Routine(participant, action),
+        "go_on" when Auction.IsAtCeiling => LimitOf(participant) >= Cap ? new GoOn() : null,
         "release_prices" when participant == Host || participant == Supervisor => Routine(participant, action),
         "go_on" when PlannedOffer(participant) is not null => new GoOn(),
         "make_offer" when Offer(participant, PlannedOffer(participant)) is { } text =>
@@ -170,25 +220,19 @@ internal sealed partial class SaleProcedure
         _ => null,
     };
 
-    /// <summary>A opens at the starting price, B answers with its limit, and A beats that in the timed phase.</summary>
+    /// <summary>A opens at the starting price. Then each raises by one step up to its limit, or matches if it may.</summary>
     private Money? PlannedOffer(Participant buyer)
     {
-        var (ladder, bidder) = (Auction.Terms!.Ladder, Auction.BidderOf(buyer.Party)!);
-        var next = ladder.Next(Auction.Top?.Price, false)!.Value;
+        var (next, bidder) = (Auction.Terms!.Ladder.Next(Auction.Top?.Price, false), Auction.BidderOf(buyer.Party)!);
         if (Auction.Top is not { } top)
         {
             return buyer == Buyers[0] ? next : null;
         }
 
-        var limit = buyer == Buyers[0] ? Money.FromYuan(5_000_000) : Start + Increment;
-        var isWaiting = top.Number == bidder.Number || (bidder.HasOffered && Stage == AuctionStage.Listing);
-        if (isWaiting || next > limit || buyer == Buyers[2] || (buyer == Buyers[1] && !_isContested))
-        {
-            return null;
-        }
-
-        var spareSteps = buyer == Buyers[0] ? 0 : (limit - next).Fen / ladder.Step.Fen;
-        return next + new Money(spareSteps * ladder.Step.Fen);
+        var matches = Auction.HasPriority(buyer.Party);
+        var isWaiting = top.Number == bidder.Number || ((bidder.HasOffered || matches) && Stage == AuctionStage.Listing);
+        var price = matches ? top.Price : next;
+        return isWaiting || !(price <= LimitOf(buyer)) ? null : price;
     }
 
     private IEnumerable<object?> Perform(Participant participant, ContractTask task)
@@ -205,15 +249,20 @@ internal sealed partial class SaleProcedure
             "answer_payment" when participant != OtherBureau =>
                 from claim in contract.FindPayable(task.Number!.Value)!.Claims
                 select new AnswerPayment(
-                    task.Number!.Value, claim.Number, claim.Payment.Reference == BankReference, Reason),
+                    task.Number!.Value, claim.Number, IsOnStatement(claim.Payment), Reason),
             _ => [],
         };
     }
 
+    private bool IsOnStatement(PaymentNoted claimed) => Transfers.Any(one =>
+        (one.Amount, one.Day) == (claimed.Amount, claimed.Day)
+        && one.Reference.Equals(claimed.Reference, StringComparison.OrdinalIgnoreCase));
+
     private SalePaper SaleContract()
     {
+        // The first instalment for a state asset is due within five working days.
         var half = new Money(_sale.Contract.Basis.Price.Fen / 2);
         return new(Reason, ContractPerformanceTests.Files,
-            [new(Today.AddDays(15), half), new(Today.AddDays(25), half)]);
+            [new(Today.AddDays(_terms.Has("priority") ? 3 : 15), half), new(Today.AddDays(25), half)]);
     }
 }
