@@ -2,7 +2,6 @@ using Trading.Application.Platform;
 using Trading.Evaluation;
 using Trading.Grains.Auctions;
 using Trading.Grains.Journal;
-using Trading.Grains.Shell;
 using Trading.Proofs.Records;
 
 namespace Trading.Application.Auctions;
