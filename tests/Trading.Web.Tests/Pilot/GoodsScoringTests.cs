@@ -123,7 +123,7 @@ public sealed class GoodsScoringTests
         await pilot.Experts[1].Click("[data-criterion=item6]");
         await pilot.Experts[1].Page.Locator(EntrySelector(pilot, 2)).AssertContainsText("组长记录演示之后才能评分");
 
-        await chair.Fill(($"{Invite}-bidders-{Code(2)}-place", "0"), ($"{Invite}-start", Time(17)), ($"{Invite}-minutes", "2"), ($"{Invite}-reason", "测试演示室"));
+        await chair.Fill(($"{Invite}-bidders-{Code(2)}-place", "0"), ($"{Invite}-start", Time(32)), ($"{Invite}-minutes", "2"), ($"{Invite}-reason", "测试演示室"));
         await chair.CheckPage("goods-invitation");
         await chair.Send("invite_demonstrations");
         await pilot.Bidders[0].OpenInboxTask("confirm_demonstration");
@@ -132,7 +132,7 @@ public sealed class GoodsScoringTests
         await pilot.Bidders[0].Send("confirm_demonstration");
         await pilot.Bidders[0].Leave();
 
-        pilot.Host.Clock.Advance(TimeSpan.FromMinutes(19));
+        pilot.Host.Clock.Advance(TimeSpan.FromMinutes(34));
         foreach (var bidder in new[] { 2, 0, 1 })
         {
             await chair.Page.Locator($"{Record}:not(.is-done) [data-do]").WaitForAsync();
