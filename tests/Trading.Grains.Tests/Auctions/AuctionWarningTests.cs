@@ -1,4 +1,5 @@
 using Trading.Grains.Auctions;
+using Trading.Grains.Cards;
 using Trading.Grains.Deposits;
 using Trading.Grains.Ledgers;
 using Trading.Grains.Shell;
@@ -49,6 +50,19 @@ public sealed class AuctionWarningTests
 
         Assert.Equal(["offers_at_termination Yellow"], WarningsOf(Admitted().When(termination), Moments.End));
         Assert.Equal(["offers_at_termination Red"], WarningsOf(Listed().When(termination), Moments.End));
+    }
+
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(6, true)]
+    public void A_warning_that_an_event_ends_is_recorded_only_if_it_was_red(int days, bool isRecorded)
+    {
+        var (waiting, at) = (SealedPriceFixture.Reserved(Sale.Ladder.Start), Moments.End.AddDays(days));
+        var terminated = waiting.When(BySupervisor(new TerminateAuction("无法启封"), at));
+
+        var ended = RecordedWarnings.Ended(waiting.State, terminated.State, at).Select(one => one.Row.Id);
+
+        Assert.Equal(isRecorded ? ["result_waiting_days"] : [], ended);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class SupervisionWarningTests
             Assert.True(pack.Rules.Length > 20 || pack.Kind is null, "rules are missing");
             Assert.All(pack.Rules, rule => Assert.False(rule.Yellow is null && rule.Red is null, rule.Id));
         });
-        Assert.Equal(["auctions@2", "contracts@5", "procurement@14", "works@15"], WarningRulePack.All.Select(pack => pack.Version));
+        Assert.Equal(["auctions@3", "contracts@5", "procurement@15", "works@16"], WarningRulePack.All.Select(pack => pack.Version));
     }
 
     [Theory]

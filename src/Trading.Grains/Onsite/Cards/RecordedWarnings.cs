@@ -65,6 +65,13 @@ public static class RecordedWarnings
         where !ContractWarnings.Of(after, calendar, at).Any(other => other.Level == WarningLevel.Red && other.Rule.Id == one.Rule.Id)
         select Create(one.Rule, one.Level, new(one.Value, one.Since), SubjectOf(before), $"/contracts/{before.Id}", detail: null);
 
+    /// <summary>Returns an auction's red warnings that an event ended.</summary>
+    internal static IEnumerable<RecordedWarning> Ended(Auction before, Auction after, DateTimeOffset at) =>
+        from one in AuctionWarnings.Of(before, clock: null, at)
+        where one is { Level: WarningLevel.Red, Rule.IsRecorded: false }
+        where !AuctionWarnings.Of(after, clock: null, at).Any(other => other.Rule.Id == one.Rule.Id)
+        select Create(before, one);
+
     /// <summary>Returns a contract's warnings about past acts.</summary>
     internal static IEnumerable<RecordedWarning> Of(Contract contract, WorkingCalendar calendar, DateTimeOffset now) =>
         from one in ContractWarnings.Of(contract, calendar, now)
@@ -76,7 +83,10 @@ public static class RecordedWarnings
         Auction auction, DateTimeOffset now, DepositReconciliation? deposits = null) =>
         from one in AuctionWarnings.Of(auction, clock: null, now, deposits)
         where one.Rule.IsRecorded
-        select Create(one.Rule, one.Level, new(one.Value, one.Since), (auction.Id.Value, null), $"/auctions/{auction.Id}", detail: null);
+        select Create(auction, one);
+
+    private static RecordedWarning Create(Auction auction, AuctionWarning one) => Create(
+        one.Rule, one.Level, new(one.Value, one.Since), (auction.Id.Value, null), $"/auctions/{auction.Id}", detail: null);
 
     /// <summary>Returns the red warnings about a present condition, as the supervisor's wall shows them.</summary>
     private static IEnumerable<RecordedWarning> RedOf(Tender tender, LotId lot, DateTimeOffset now)

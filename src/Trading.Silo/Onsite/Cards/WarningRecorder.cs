@@ -39,10 +39,10 @@ internal sealed class WarningRecorder : JournalSubscriber
         typeof(ReportDiscarded), typeof(ShortlistDetermined), typeof(ContractNoted), typeof(RefundNoted),
         typeof(ObjectionRaised), typeof(TenderInterrupted), typeof(PresenceExcused), typeof(AbsenceNoted));
 
-    /// <summary>An auction's state keeps these acts, so the latest state is examined and no offer starts a check.</summary>
+    /// <summary>An auction's state keeps these acts, so no offer starts a check.</summary>
     private static readonly EventFilter AuctionEvents = EventFilter.Kind(
         AuctionGrain.Kind, typeof(BidderTurnedAway), typeof(AuctionHearingOpened), typeof(AuctionTerminated), typeof(AssetSold),
-        typeof(AssetUnsold), typeof(AuctionResumed));
+        typeof(AssetUnsold), typeof(AuctionResumed), typeof(BuyerReviewed));
 
     private static readonly EventFilter DepositEvents = EventFilter.Kind(
         DepositGrain.Kind, typeof(DepositWasFrozen), typeof(DepositSetOff), typeof(DepositReturned), typeof(DepositPaidOut));
@@ -224,15 +224,21 @@ internal sealed class WarningRecorder : JournalSubscriber
     private async Task CheckAuction(string key, DepositReconciliation? deposits, CancellationToken cancellation)
     {
         // The grain may learn of a commit after this subscriber does, so its state could lack the event.
-        var auction = await Journal.Replay<Auction, AuctionEvent>(
-            AuctionGrain.Kind, key, AuctionRules.Initial, AuctionRules.Evolve, cancellation);
+        var (auction, ended) = (AuctionRules.Initial(key), new List<RecordedWarning>());
+        await foreach (var recorded in Journal.Read(StreamId.Of(AuctionGrain.Kind, key), cancellation: cancellation))
+        {
+            var (before, happened) = (auction, EventCodec<AuctionEvent>.Instance.Decode(recorded));
+            auction = AuctionRules.Evolve(auction, happened);
+            ended.AddRange(happened is OfferAccepted ? [] : RecordedWarnings.Ended(before, auction, happened.At));
+        }
+
         if (auction is not { Terms: { } terms, Announced.Centre: var centre })
         {
             return;
         }
 
         var matter = new CardMatter(terms.Asset.Name, terms.Seller, null, centre, terms.Authority ?? _centres.Of(centre).Authority);
-        foreach (var warning in RecordedWarnings.Of(auction, _clock.GetUtcNow(), deposits))
+        foreach (var warning in RecordedWarnings.Of(auction, _clock.GetUtcNow(), deposits).Concat(ended))
         {
             await Raise(warning, matter, cancellation);
         }
