@@ -3,7 +3,6 @@ using Trading.Grains.Auctions;
 using Trading.Grains.Law;
 using Trading.Grains.Outages;
 using Trading.Grains.Records;
-using Trading.Grains.Shell;
 using Trading.Grains.Tests.Records;
 using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Primitives;

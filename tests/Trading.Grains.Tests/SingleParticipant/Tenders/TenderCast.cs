@@ -1,4 +1,3 @@
-using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
 using Trading.Grains.Tests.Tenders.Support;

@@ -4,7 +4,6 @@ using Trading.Grains.Ledgers;
 using Trading.Grains.Rounds;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
-using Trading.Grains.Tests.AwardModel;
 using Trading.Grains.Tests.Tenders.Support;
 using static Trading.Grains.Tests.SingleParticipant.Participant;
 using static Trading.Grains.Tests.SingleParticipant.TenderCast;

@@ -4,7 +4,6 @@ using Trading.Evaluation.Bills;
 using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Statements;
 using Trading.Grains.Contracts;
-using Trading.Grains.Credit;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Ledgers;

@@ -2,7 +2,6 @@ using Trading.Evaluation;
 using Trading.Evaluation.Scoring;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Tenders;
-using Trading.Grains.Tests.Tenders.Support;
 using Trading.Proofs.Records;
 using static Trading.Grains.Tests.Evaluations.MemberActScenarios;
 using static Trading.Grains.Tests.Tenders.Support.OptionalTermsFixture;
