@@ -71,7 +71,7 @@ public static class PagesSetup
         services.AddScoped<OpenAppealsQuery>();
         services.AddScoped<UserComplaintsQuery>();
         services.AddScoped<UserAuctionsQuery>();
-        services.AddScoped<LeadingOfferReceiptQuery>();
+        services.AddScoped<OfferReceiptQuery>();
         services.AddScoped<UserContractsQuery>();
         services.AddScoped<UserFrameworksQuery>();
         services.AddScoped<BidderLotsQuery>();

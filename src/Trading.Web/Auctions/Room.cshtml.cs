@@ -145,10 +145,10 @@ internal sealed class AuctionRoomModel(
 
     /// <summary>Returns the leading offer's receipt to a logged-in user.</summary>
     public async Task<IActionResult> OnGetReceiptAsync(
-        string auction, [FromServices] LeadingOfferReceiptQuery receipts, CancellationToken cancellation)
+        string auction, [FromServices] OfferReceiptQuery receipts, CancellationToken cancellation)
     {
         if (await visitors.Find() is null || AuctionRoutes.Find(auctions, auction)?.Shown.Room is not { } room
-            || await receipts.Of(room, cancellation) is not { } receipt)
+            || await receipts.OfLeader(room, cancellation) is not { } receipt)
         {
             return NotFound();
         }

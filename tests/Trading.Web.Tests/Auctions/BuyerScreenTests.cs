@@ -166,8 +166,10 @@ public sealed class BuyerScreenTests
         await row.AssertCount(1);
         await row.AssertContainsText(Money.FromYuan(6_050_000).ToChinese());
         var text = await buyer.Download(row.Locator("a"));
-        Assert.Equal("offer_accepted", ActReceipt.Parse(text).Record.Act);
-        Assert.Contains(text, (await scenario.Bidders[0].Client.OwnReceipts()).Select(receipt => receipt.Text));
+        var saved = OfferReceipt.Parse(text);
+        var reissued = (await scenario.Bidders[0].Client.OwnReceipts()).SelectMany(one => Receipts.Parse(one.Text));
+        Assert.Equal(605_000_000, OfferReceipts.OfferOf(saved)?.PriceFen);
+        Assert.Equal("offer_accepted", reissued.OfType<ActReceipt>().Single(one => one.Record.Event == saved.Record.Event).Record.Act);
         await buyer.GoTo($"{Room}/receipts");
         await buyer.Page.Locator("tbody tr").AssertContainsText("6,050,000.00");
         await buyer.AssertNoOverflow("buyer-receipts");

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.RazorPages;
+using Trading.Application.Auctions;
 using Trading.Application.Parties;
-using Trading.Application.Pipeline;
 using Trading.Grains.Auctions;
 using Trading.Grains.Journal;
 using Trading.Grains.Shell;
@@ -18,7 +18,7 @@ internal sealed class OfferReceiptsModel(
     IGrainFactory grains,
     CurrentUserAccessor visitors,
     IJournal journal,
-    ReceiptSigner signer) : PageModel
+    OfferReceiptQuery receipts) : PageModel
 {
     private const int PageSize = 100;
 
@@ -51,10 +51,7 @@ internal sealed class OfferReceiptsModel(
         return Page();
     }
 
-    /// <summary>
-    /// Returns the receipt for the visitor's offer at the given position in the offer history. The receipt, in the
-    /// <c>act-receipt/1</c> format, covers the event that records the offer's price.
-    /// </summary>
+    /// <summary>Returns the receipt for the visitor's offer at the given position in the offer history.</summary>
     public async Task<IActionResult> OnGetFileAsync(string auction, long height, CancellationToken cancellation)
     {
         if (Find(auction) is not { } shown || await OwnAuctionOffers.ForAuction(shown, grains, (await visitors.Find())!) is not { } own
@@ -68,15 +65,13 @@ internal sealed class OfferReceiptsModel(
         var recorded = await journal.Read(stream, cancellation: cancellation)
             .Where(one => one.Type == type || (one.Type == restored && IsLeading(one)))
             .ElementAtAsync((int)shown.Room.AcceptedBefore(height), cancellation);
-        var receipt = signer.Issue(
-            stream,
-            new RecordedAct(
-                recorded.Type,
-                EventHashChain.DigestOf(recorded),
-                EventHashChain.LeafSalt(recorded.Salt),
-                recorded.RecordedAt))!;
+        if (await receipts.Of(shown.Room.Id, recorded) is not { } receipt)
+        {
+            return NotFound();
+        }
+
         return File(
-            Encoding.UTF8.GetBytes(receipt.ToText()), "text/plain; charset=utf-8",
+            Encoding.UTF8.GetBytes(receipt), "text/plain; charset=utf-8",
             string.Create(CultureInfo.InvariantCulture, $"{auction}-{offer.Price.Fen / 100m:0.00}-{height}.receipt.txt"));
     }
 
