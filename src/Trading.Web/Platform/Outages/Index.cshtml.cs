@@ -89,12 +89,13 @@ internal sealed class OutagesModel(
             return null;
         }
 
-        var (draw, earlier) = (lot.Opening?.Draw, lot.Opening?.Draw?.Lost?.Earlier);
+        var draw = lot.Opening?.Draw;
+        string[] stated = [.. new[] { draw?.Lost?.Disputed, draw?.Lost?.Earlier }.OfType<string>()];
         return task.Command switch
         {
-            "note_lost_draw" => _lossForms.EarlierDraw(Tender.Id.Value, lot.Id.Value, lot.Name, role),
+            "note_lost_draw" => _lossForms.EarlierDraw(Tender.Id.Value, lot.Id.Value, lot.Name, role, stated),
             "decide_lost_draw" => _lossForms.DrawDecision(
-                Tender.Id.Value, lot.Id.Value, lot.Name, earlier, draw?.DescribeCoefficients() ?? "", earlier is not null),
+                Tender.Id.Value, lot.Id.Value, lot.Name, stated, draw?.DescribeCoefficients() ?? ""),
             _ => null,
         };
     }

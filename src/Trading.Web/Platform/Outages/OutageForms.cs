@@ -30,7 +30,7 @@ internal sealed class OutageForms(PageLocalizer t)
 
     public CommandForm Decision(int report, string reason, string period) => new(
         typeof(DecideOutage), new(Register, Role.Supervisor), t["核实系统中断"], t["确认之后，进行中的时限随即顺延，不能收回。"],
-        YesOrNo("is_confirmed", "核实意见", "中断属实", "中断不属实"))
+        YesOrNo("is_confirmed", "核实意见", t["中断属实"], t["中断不属实"]))
     {
         Fixed = new { report }, Button = t["签名并提出意见"], Confirmation = new(new(t["理由"], reason), new(t["中断时段"], period)),
     };
@@ -44,9 +44,9 @@ internal sealed class OutageForms(PageLocalizer t)
         typeof(DecideLostPeriod), new($"/api/tenders/{id}/acts", Role.Supervisor), $"{t["核实数据丢失时段"]} · {name}",
         $"{period} · {t["确认之后，投标人可以凭这段时间的回执恢复递交或者撤回，至少有四个工作小时。"]}",
         [
-            YesOrNo("is_confirmed", "核实意见", "数据丢失属实", "数据丢失不属实"),
+            YesOrNo("is_confirmed", "核实意见", t["数据丢失属实"], t["数据丢失不属实"]),
             .. When(coversDeadline, YesOrNo(
-                "allows_extension", "能否顺延投标截止时间", "丢失之前没有开标，可以顺延", "可能已经开标，不得顺延")),
+                "allows_extension", "能否顺延投标截止时间", t["丢失之前没有开标，可以顺延"], t["可能已经开标，不得顺延"])),
             Reason,
         ])
     {

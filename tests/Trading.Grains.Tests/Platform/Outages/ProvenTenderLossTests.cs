@@ -145,6 +145,33 @@ public sealed class ProvenTenderLossTests
     }
 
     [Fact]
+    public void The_tenderees_statement_does_not_replace_the_hosts()
+    {
+        var noted = Repeated.When(Host, new NoteLostDraw(Lot, "2%")).When(Tenderee, new NoteLostDraw(Lot, "1%"))
+            .When(Tenderee, new NoteLostDraw(Lot, "3%"));
+        var shown = TenderViews.Of(noted.State)!.Lots[0].Opening!.Draw!.Lost!;
+
+        var kept = noted.When(Supervisor, new DecideLostDraw(Lot, true, "已核对录像", "2%"));
+
+        Assert.Equal(("3%", "2%"), (shown.Earlier, shown.Disputed));
+        Assert.Equal(Rational.Parse("0.02"), BenchmarkDrawInputs.Of(kept.State.Lots[Lot]).Coefficient);
+    }
+
+    [Fact]
+    public void After_an_ordinary_outage_the_opening_waits_only_if_somebody_states_an_earlier_draw()
+    {
+        var outage = new ServiceOutage(OutageCause.Down, Opened.Now.ToUniversalTime(), Opened.Now.AddMinutes(5).ToUniversalTime());
+        var drawn = Draw(Replayed(Opened).After(TimeSpan.FromMinutes(5)).When(Actor.Platform, new InterruptTender(outage)));
+        Assert.DoesNotContain(TenderTasks.Of(drawn.State, Supervisor, drawn.Now), one => one.Command == "decide_lost_draw");
+        Assert.Null(Assert.Single(TenderTasks.Of(drawn.State, Host, drawn.Now), one => one.Command == "confirm_opening").Wait);
+
+        var noted = drawn.When(Tenderee, new NoteLostDraw(Lot, "2%"));
+
+        noted.AssertRefused(TenderRefusal.LostDrawUndecided, Host, ConfirmBy(noted, TestParticipants.Host));
+        Assert.True(LostDrawRules.IsKept(noted.When(Supervisor, new DecideLostDraw(Lot, true, "属实", "2%")).State.Lots[Lot]));
+    }
+
+    [Fact]
     public void Pages_wait_for_the_decision_but_a_released_client_can_confirm_until_an_earlier_draw_is_stated()
     {
         var task = Assert.Single(TenderTasks.Of(Repeated.State, Host, Repeated.Now), one => one.Command == "confirm_opening");

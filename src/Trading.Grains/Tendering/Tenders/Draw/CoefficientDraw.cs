@@ -9,6 +9,9 @@ public sealed record CoefficientDraw : LotDraw
     /// <summary>The result of a lost opening, as the host or the tenderee stated it; null if there is none.</summary>
     public LostDrawNoted? Earlier { get; init; }
 
+    /// <summary>The other party's statement, which may differ from <see cref="Earlier"/>; null if it made none.</summary>
+    public LostDrawNoted? Disputed { get; init; }
+
     public LostDrawDecided? Decided { get; init; }
 
     /// <summary>The result of the repeated draw, if the earlier one was kept instead.</summary>
@@ -20,5 +23,5 @@ public sealed record CoefficientDraw : LotDraw
     private protected override char Letter => 'K';
 
     public static CoefficientDraw Evolve(CoefficientDraw draw, LotEvent step) =>
-        Take(draw, step) with { Earlier = draw.Earlier };
+        Take(draw, step) with { Earlier = draw.Earlier, Disputed = draw.Disputed };
 }

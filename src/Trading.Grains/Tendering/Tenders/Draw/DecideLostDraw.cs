@@ -4,7 +4,7 @@ using Trading.Grains.Shell;
 namespace Trading.Grains.Tenders;
 
 /// <summary>Decides whether the coefficient of a lost opening or that of the repeated draw counts.</summary>
-/// <param name="Earlier">The earlier result as the opening shows it; null if nobody has stated one.</param>
+/// <param name="Earlier">One of the earlier results as the opening shows them; null if nobody has stated one.</param>
 /// <param name="Reason">The public reason, in up to 2,000 characters.</param>
 [Act("决定采用哪一次抽取的系数", "Decides whether the coefficient of a lost opening or that of the repeated draw counts.",
     IsFinal = true)]
@@ -15,7 +15,9 @@ public sealed record DecideLostDraw(LotId Lot, bool KeepsEarlier, string Reason,
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
         var draw = act.Opening.Draw;
-        var isAsStated = Earlier == draw.Earlier?.Describe() && (Earlier is not null || !KeepsEarlier);
+        var isAsStated = Earlier is null
+            ? draw.Earlier is null && !KeepsEarlier
+            : Earlier == draw.Earlier?.Describe() || Earlier == draw.Disputed?.Describe();
         if (!LostDrawRules.IsUndecided(act.Tender, act.Lot) || draw.Result is null || !isAsStated)
         {
             return TenderRefusal.NoLostDraw;
@@ -35,9 +37,12 @@ public sealed record DecideLostDraw(LotId Lot, bool KeepsEarlier, string Reason,
 public sealed record LostDrawDecided(LotId Lot, bool KeepsEarlier, string Reason, string? Earlier) : LotEvent(Lot)
 {
     internal override Lot Evolve(Lot lot) =>
-        lot.InOpening(this, opening => opening with { Draw = Apply(opening.Draw) with { Decided = this } });
+        lot.InOpening(this, opening => opening with { Draw = Apply(Choose(opening.Draw)) with { Decided = this } });
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new DecideLostDraw(Lot, KeepsEarlier, Reason, Earlier);
+
+    private CoefficientDraw Choose(CoefficientDraw draw) =>
+        Earlier == draw.Earlier?.Describe() ? draw : draw with { Earlier = draw.Disputed, Disputed = draw.Earlier };
 
     private CoefficientDraw Apply(CoefficientDraw draw) => KeepsEarlier && draw is { Result: { } result, Earlier: { } earlier }
         ? draw with { Replaced = result, Result = result with { Coefficient = earlier.Coefficient, Values = earlier.Values } }

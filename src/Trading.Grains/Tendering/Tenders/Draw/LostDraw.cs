@@ -11,19 +11,29 @@ namespace Trading.Grains.Tenders;
 /// <param name="KeepsEarlier">The supervisor's decision; null until it has decided.</param>
 public sealed record LostDrawView(string? Earlier, string? Repeated, bool? KeepsEarlier, string? Reason)
 {
+    /// <summary>The other party's different statement, until the supervisor has decided; otherwise null.</summary>
+    public string? Disputed { get; init; }
+
     internal static LostDrawView? Of(CoefficientDraw? draw) => draw is null or { Earlier: null, Decided: null } ? null : new(
         draw.Earlier?.Describe(),
         draw.Drawn is { } drawn ? LostDrawRules.Describe(drawn.Coefficient, drawn.Values) : null,
         draw.Decided?.KeepsEarlier,
-        draw.Decided?.Reason);
+        draw.Decided?.Reason)
+    {
+        Disputed = draw.Decided is null && draw.Disputed?.Describe() is var other && other != draw.Earlier?.Describe() ? other : null,
+    };
 }
 
 /// <summary>The rules for a coefficient that may have been drawn and published in an opening that was then lost.</summary>
 internal static class LostDrawRules
 {
-    public static bool IsUndecided(Tender tender, Lot lot) =>
+    public static bool IsUndecided(Tender tender, Lot lot) => MayBeNoted(tender, lot)
+        && (lot.Opening!.Draw.Earlier is not null || LostHistory.MayHaveLostOpening(tender, lot.Opening.Draw.Result?.At));
+
+    /// <summary>A machine that was rolled back shows only an ordinary outage, so any outage may hide a draw.</summary>
+    public static bool MayBeNoted(Tender tender, Lot lot) =>
         lot is { Stage: LotStage.Opened, Opening.Draw: { Decided: null } draw }
-        && LostHistory.MayHaveLostOpening(tender, drawnAt: draw.Result?.At)
+        && tender.Outages?.Any(one => one.Until > tender.Notice!.Schedule.Opening && !(draw.Result?.At <= one.Since)) == true
         && BenchmarkDrawInputs.IsDrawn(lot)
         && (lot.Terms!.Coefficients.Length > 1 || !lot.Terms.Evaluation.Draws.IsEmpty);
 
@@ -40,7 +50,7 @@ internal static class LostDrawRules
 
     public static IEnumerable<OpenTask> TasksOf(Tender tender, Lot lot, Role role)
     {
-        if (!IsUndecided(tender, lot))
+        if (!MayBeNoted(tender, lot))
         {
             return [];
         }
@@ -50,7 +60,8 @@ internal static class LostDrawRules
         {
             Role.Organisation or Role.Tenderee =>
                 [new OpenTask(lot.Id, "note_lost_draw", null, null, null) { IsOptional = true }],
-            Role.Supervisor when draw.Result is not null => [new OpenTask(lot.Id, "decide_lost_draw", null, null, null)],
+            Role.Supervisor when draw.Result is not null && IsUndecided(tender, lot) =>
+                [new OpenTask(lot.Id, "decide_lost_draw", null, null, null)],
             _ => [],
         };
     }

@@ -8,7 +8,7 @@ namespace Trading.Grains.Tenders;
 
 /// <summary>
 /// States the result that was published in an opening that was then lost. It takes effect only if the supervisor keeps
-/// it, so nobody can choose a coefficient alone. A later statement replaces this one.
+/// it, so nobody can choose a coefficient alone. A later statement replaces only the sender's own.
 /// </summary>
 /// <param name="Values">The coefficient, such as <c>3%</c>, or all values of a formula, such as <c>K = 0.98, Q = 0.3</c>.</param>
 [Act("登记丢失前抽取的系数", "States the coefficient that was published in an opening that the centre then lost.")]
@@ -20,7 +20,7 @@ public sealed record NoteLostDraw(LotId Lot, string Values) : LotCommand(Lot)
 
     internal override Decision<TenderEvent> Decide(LotCommandContext act)
     {
-        if (!LostDrawRules.IsUndecided(act.Tender, act.Lot))
+        if (!LostDrawRules.MayBeNoted(act.Tender, act.Lot))
         {
             return TenderRefusal.NoLostDraw;
         }
@@ -60,7 +60,13 @@ public sealed record LostDrawNoted(LotId Lot, Rational Coefficient, ImmutableArr
     internal string Describe() => LostDrawRules.Describe(Coefficient, Values);
 
     internal override Lot Evolve(Lot lot) =>
-        lot.InOpening(this, opening => opening with { Draw = opening.Draw with { Earlier = this } });
+        lot.InOpening(this, opening => opening with { Draw = AddTo(opening.Draw) });
+
+    private CoefficientDraw AddTo(CoefficientDraw draw)
+    {
+        var other = Array.Find([draw.Earlier, draw.Disputed], one => one is not null && one.By.Role != By.Role);
+        return draw with { Earlier = this, Disputed = other };
+    }
 
     internal override TenderCommand ToCommand(IReplayContext replay) => new NoteLostDraw(Lot, Describe());
 }
