@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Trading.Grains.Evaluations;
 using Trading.Grains.House;
@@ -18,7 +19,7 @@ namespace Trading.Silo.Schedules;
 internal sealed class OverdueStepMonitor(
     IConsistentQuery<RunningProcedureIndex> procedures, IJournal journal, GrainOutageNotifier grains,
     ITimerScheduler timers, AvailabilityMonitor availability, TimeProvider time, JobScheduler jobs,
-    IBidOpeningService openings, IScoreSheetService sheets) : BackgroundService
+    IServiceProvider services) : BackgroundService
 {
     public const string Queue = FailingJob.OverdueSteps;
 
@@ -98,6 +99,9 @@ internal sealed class OverdueStepMonitor(
             return null;
         }
 
+        // A host that runs only auctions has neither service.
+        var openings = services.GetRequiredService<IBidOpeningService>();
+        var sheets = services.GetRequiredService<IScoreSheetService>();
         var tender = new TenderId(grain.GetPrimaryKeyString());
         return (await grain.AsReference<IKeyedStepsGrain>().AwaitedKeyedSteps())
             .Where(step => step.RevealsSheets ? sheets.HasKey(tender, step.Lot) : openings.HasKey(tender, step.Lot))
