@@ -15,6 +15,9 @@ namespace Trading.Grains.Contracts;
 [By(Role.Platform)]
 public sealed record CreditDeposit(Money Amount) : ContractCommand
 {
+    /// <summary>The deposit's bank serial numbers, separated by spaces; null if they are unknown.</summary>
+    public string? Reference { get; init; }
+
     internal override bool IsOfParties => false;
 
     internal override bool IsAfterEnd => true;
@@ -22,7 +25,10 @@ public sealed record CreditDeposit(Money Amount) : ContractCommand
     internal override Decision<ContractEvent> Decide(Contract contract, CommandEnvelope<ContractCommand> act) =>
         contract.HasDepositCredit() ? ImmutableArray<ContractEvent>.Empty
         : Amount > Money.Sum(contract.Unpaid.Select(one => one.Open)) ? ContractRefusal.ContractPaymentUnknown
-        : new DepositCredited(Amount) { At = act.ReceivedAt, By = act.Actor, SparesClaims = SparesClaims(contract, act) };
+        : new DepositCredited(Amount)
+        {
+            At = act.ReceivedAt, By = act.Actor, SparesClaims = SparesClaims(contract, act), Reference = Reference,
+        };
 
     private static bool? SparesClaims(Contract contract, CommandEnvelope<ContractCommand> act) =>
         (act.Law ?? LawInForce.OfRelease).Switches.CountsTransferOnce && contract.Unpaid.Any(one => one.Claimed > Money.Zero)
@@ -41,6 +47,9 @@ public sealed record DepositCredited(Money Amount) : ContractEvent
     /// </summary>
     public bool? SparesClaims { get; init; }
 
+    /// <inheritdoc cref="CreditDeposit.Reference"/>
+    public string? Reference { get; init; }
+
     internal override Contract Evolve(Contract contract)
     {
         var left = Amount;
@@ -50,7 +59,7 @@ public sealed record DepositCredited(Money Amount) : ContractEvent
         }
 
         Credit(payable => payable.Open);
-        return contract;
+        return contract with { DepositReference = Reference };
 
         void Credit(Func<Payable, Money> roomOf)
         {
@@ -63,5 +72,5 @@ public sealed record DepositCredited(Money Amount) : ContractEvent
         }
     }
 
-    internal override ContractCommand ToCommand() => new CreditDeposit(Amount);
+    internal override ContractCommand ToCommand() => new CreditDeposit(Amount) { Reference = Reference };
 }
