@@ -146,7 +146,8 @@ internal sealed class AuctionInbox(
         }
 
         var detail = string.Join('；', warnings.Select(one => one.Rule.Zh));
-        return [builder.Item("check_warnings", "请核查竞价的监察预警") with { IsOptional = true, Address = $"/auctions/{room.Id}", Detail = detail }];
+        var isOptional = warnings.All(one => one.Level != WarningLevel.Red);
+        return [builder.Item("check_warnings", "请核查竞价的监察预警") with { IsOptional = isOptional, Address = $"/auctions/{room.Id}", Detail = detail }];
     }
 
     private async Task<IEnumerable<InboxItem>> AfterSale(AuctionItemBuilder builder)

@@ -49,6 +49,7 @@ public static class AuctionWarnings
             ["manual_refunds_unproven"] = facts => Count(facts.Deposits?.UnprovenRefunds().Cast<DateTimeOffset?>() ?? []),
             ["deposits_unconfirmed"] = facts => Count(facts.Entries.Select(one => one.UsedUnconfirmedAt)),
             ["deposits_paid_by_hand"] = facts => Count(facts.Entries.Select(one => one.PaidByHandAt)),
+            ["deposit_account_replaced"] = facts => Count([facts.Deposits?.View().AccountReplacedAt]),
             ["deposits_unreconciled"] = facts => Count(
                 from deposit in facts.Deposits?.Unreconciled() ?? []
                 where deposit.Status != DepositStatus.Held && facts.Auction!.RecordedRules.ChecksManualDeposits

@@ -51,6 +51,9 @@ public sealed record LotDepositIndicators(DateTimeOffset? Waits, DateTimeOffset?
     /// <summary>The time at which the tenderee turned a deposit into a performance bond, or null.</summary>
     public DateTimeOffset? ConvertedAt { get; init; }
 
+    /// <summary>The time at which one officer replaced the centre's account in the lot's ledger, or null.</summary>
+    public DateTimeOffset? AccountReplacedAt { get; init; }
+
     /// <summary>The number of payments that another ledger has booked too.</summary>
     public int DoubleBookings { get; init; }
 

@@ -83,6 +83,8 @@ internal static class WarningMeasures
                 ? new WarningMeasurement(count, facts.Notice!.Schedule.Deadline) : null,
             ["deposit_converted"] = facts => facts is { Money.ConvertedAt: { } at, Notice: { } notice }
                 && notice.Documents.Particulars?.PerformanceBond is null ? new WarningMeasurement(1, at) : null,
+            ["deposit_account_replaced"] = facts =>
+                facts.Money?.AccountReplacedAt is { } at ? new WarningMeasurement(1, at) : null,
             ["forfeitures_forgone"] = facts => WorstIndicator(facts, "forfeitures_forgone"),
             ["steps_unproven"] = facts => facts.Lot.UnprovenSteps is [.., var last] steps ? new WarningMeasurement(steps.Length, last) : null,
             ["hearing_pending"] = facts => WorstIndicator(facts, "hearing_pending"),

@@ -58,7 +58,7 @@ internal sealed record AuctionAdmissionProgress(
         return party is not { } payer ? progress with { Account = account?.Account } : progress with
         {
             HasPaid = (await grains.GetGrain<IDepositGrain>(room.Id.Value).All())
-                .Any(one => one.Party == payer && one.Returned is null && one.Amount >= room.Terms.Deposit),
+                .Any(one => one.Party == payer && one is { Returned: null, AwaitsConfirmation: false } && one.Amount >= room.Terms.Deposit),
             Account = account?.Account,
             Code = account is null ? null : PaymentCode.Format(PaymentCode.Of(account.Codes.AsSpan(), key, payer)),
         };

@@ -67,7 +67,9 @@ internal sealed class AuctionDepositForms(IGrainFactory grains, IPartyNames name
         {
             var arrival = BeijingTime.Second(deposit.ArrivedAt ?? deposit.EnteredAt);
             var sentence = t["{0}：{1} 元，凭证号 {2}，{3} 到账。", name, AuctionLabels.Yuan(deposit.Amount), deposit.Reference, arrival]
-                + (deposit.GuaranteeUntil is { } until ? " " + t["保函有效期至 {0}。", FormattableString.Invariant($"{until:O}")] : "");
+                + (deposit.GuaranteeUntil is { } until ? " " + t["保函有效期至 {0}。", FormattableString.Invariant($"{until:O}")] : "")
+                + (ledger.Terms is not null && deposit.GuaranteeUntil is null
+                    ? " " + t["注意：已导入的银行流水中没有该竞买人的这笔款项。"] : "");
             yield return Check(t, payer, deposit.Amount, deposit.Reference, sentence, isConfirmed: !deposit.RestsOn(officer));
             if (!deposit.RestsOn(officer) && !deposit.IsFrozen)
             {

@@ -46,6 +46,7 @@ internal sealed class EvaluationWarningMonitor(ISupervisedTenders tenders, IGrai
                     IsWinnerUnchecked = LotDeposits.IsWinnerUnchecked(lot, state),
                     UnprovenForfeitures = state.UnprovenForfeitures,
                     ConvertedAt = DepositConversions.LastOf(state),
+                    AccountReplacedAt = state.AccountReplacedAt,
                     DoubleBookings = doubled.Where(one => one.OtherThan(state.Key) is not null).DistinctBy(one => one.Payment).Count(),
                     UnfoundedForfeitures = bonds is null ? 0 : ForfeitureRules.FindUnfounded(bonds, state).Count(),
                 };

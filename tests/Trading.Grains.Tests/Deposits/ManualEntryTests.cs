@@ -151,6 +151,20 @@ public sealed class ManualEntryTests
         return followed;
     }
 
+    [Fact]
+    public void One_officer_who_replaces_the_centres_account_raises_an_alert_that_changing_it_back_does_not_end()
+    {
+        var opening = new OpenLedger(null, null, "A1", CentreAccount, Open.State.Codes!.Value);
+        var other = opening with { Account = CentreAccount with { Number = "6217999999999999" } };
+        var opened = Blank.When(By(Actor.Platform, opening));
+
+        var restored = opened.When(By(FirstOfficer, other)).When(By(FirstOfficer, opening));
+
+        Assert.Equal(["deposit_account_replaced"], Warnings(Confirmed, restored.State));
+        Assert.Empty(Warnings(Confirmed, opened.When(By(FirstOfficer, opening)).State));
+        Assert.Empty(Warnings(Confirmed, Open.When(By(FirstOfficer, other)).State));
+    }
+
     private static IEnumerable<string> Warnings(Register register, Ledger ledger) => AuctionWarnings
         .Of(AuctionFixture.Admitted(law: LawInForce.OfRelease).State, null, AuctionFixture.Noon, Compare(register, ledger))
         .Select(warning => warning.Rule.Id);

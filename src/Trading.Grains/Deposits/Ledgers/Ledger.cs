@@ -112,6 +112,12 @@ public sealed record Ledger(string Key)
     /// <summary>The number of such entries so far, including checked ones.</summary>
     public int AdverseEntryCount { get; init; }
 
+    /// <summary>Whether the ledger was opened with the centre's account, which two officers confirmed.</summary>
+    public bool HasCentreAccount { get; init; }
+
+    /// <summary>The time at which one officer last replaced that account, or null.</summary>
+    public DateTimeOffset? AccountReplacedAt { get; init; }
+
     /// <summary>For each deposit that is still invalid, the latest entry that awaits a second officer.</summary>
     internal IEnumerable<AdverseEntry> EntriesToCheck => AdverseEntries.GroupBy(one => one.Party)
         .Where(own => AdverseEntry.IsInvalid(this, own.Key)).Select(own => own.Last());

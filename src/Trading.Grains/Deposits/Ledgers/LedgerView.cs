@@ -46,6 +46,12 @@ public sealed record LedgerView(
     /// <summary>The entries of an auction's deposit register that no bank line shows; null if there are none.</summary>
     public ImmutableArray<Deposit>? Unreconciled { get; init; }
 
+    /// <summary>True if the ledger was opened with the centre's account; otherwise null.</summary>
+    public bool? HasCentreAccount { get; init; }
+
+    /// <inheritdoc cref="Ledger.AccountReplacedAt"/>
+    public DateTimeOffset? AccountReplacedAt { get; init; }
+
     /// <summary>Returns the bidder whose bid a payment secures: the payer, or the leader of its consortium.</summary>
     public PartyId? BidderOf(Payment payment) =>
         payment.Party is { } party ? Consortia.FirstOrDefault(one => one.Partners.Contains(party))?.Leader ?? party : null;
@@ -82,6 +88,7 @@ public sealed record LedgerView(
         Consortia = ledger.Consortia,
         Decisions = ledger.Decisions,
         EntriesToCheck = [.. ledger.EntriesToCheck],
+        HasCentreAccount = ledger.HasCentreAccount ? true : null, AccountReplacedAt = ledger.AccountReplacedAt,
     };
 }
 

@@ -87,6 +87,8 @@ public sealed record LedgerOpened(
     internal override Ledger Evolve(Ledger ledger) => ledger with
     {
         Tender = Tender, Lot = Lot, Auction = Auction, Account = Account, Codes = Codes, Centre = Centre,
+        HasCentreAccount = ledger.HasCentreAccount || By.Role == Role.Platform,
+        AccountReplacedAt = ledger.HasCentreAccount && ledger.Account?.Number != Account.Number ? At : ledger.AccountReplacedAt,
         Sharing = string.Equals(ledger.Account?.Number, Account.Number, StringComparison.OrdinalIgnoreCase) ? ledger.Sharing : null,
     };
 }

@@ -90,9 +90,15 @@ internal sealed class WarningRecorder : JournalSubscriber
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>Of a ledger's events, only the tenderee's decisions and a new refund batch can raise a warning.</summary>
+    /// <summary>Of a ledger's events, only the tenderee's decisions, a new account and a new refund batch can raise a warning.</summary>
     private static bool MayRaiseWarning(RecordedEvent recorded) => recorded.Stream.KeyOf(ILedgerGrain.Kind) is null
-        || EventCodec<LedgerEvent>.Instance.Decode(recorded) is RefundsPrepared or { By.Role: Role.Tenderee or Role.Agency };
+        || EventCodec<LedgerEvent>.Instance.Decode(recorded) is RefundsPrepared or LedgerOpened { By.Role: Role.Finance }
+            or { By.Role: Role.Tenderee or Role.Agency };
+
+    /// <summary>A warning that would have turned red only during an outage was nobody's fault.</summary>
+    private static DateTimeOffset SeenUntil(TenderEvent happened) => (happened as TenderInterrupted)?.Outage.Since ?? happened.At;
+
+    private static DateTimeOffset SeenUntil(AuctionEvent happened) => (happened as ServiceInterrupted)?.Since ?? happened.At;
 
     private async Task Check(string key, CancellationToken cancellation)
     {
@@ -141,7 +147,7 @@ internal sealed class WarningRecorder : JournalSubscriber
             {
                 var lots = tender.LotsInOrder.Where(lot => happened is not LotEvent other || other.Lot == lot.Id).ToList();
                 Collect(lots);
-                foreach (var ended in lots.SelectMany(lot => RecordedWarnings.Ended(before, tender, lot.Id, happened.At)))
+                foreach (var ended in lots.SelectMany(lot => RecordedWarnings.Ended(before, tender, lot.Id, SeenUntil(happened))))
                 {
                     found.TryAdd(ended.Finding.Id, ended);
                 }
@@ -171,9 +177,15 @@ internal sealed class WarningRecorder : JournalSubscriber
         var money = new LotDepositIndicators(null, null)
         {
             UnprovenForfeitures = ledger.UnprovenForfeitures, ConvertedAt = DepositConversions.LastOf(ledger),
+            AccountReplacedAt = ledger.AccountReplacedAt,
         };
+        if (ledger is { Auction: { } auction, AccountReplacedAt: not null })
+        {
+            await CheckAuction(auction, new([], [], LedgerView.Of(ledger)), cancellation);
+        }
+
         var hasReleases = !ledger.Batches.IsEmpty || !ledger.Decisions.IsEmpty;
-        if ((hasReleases || money is { UnprovenForfeitures: > 0 } or { ConvertedAt: not null })
+        if ((hasReleases || money is { UnprovenForfeitures: > 0 } or { ConvertedAt: not null } or { AccountReplacedAt: not null })
             && ledger is { Tender: { } id, Lot: { } lot } && await _subjects.Find(id, lot, cancellation) is { } tender)
         {
             var now = _clock.GetUtcNow();
@@ -229,7 +241,7 @@ internal sealed class WarningRecorder : JournalSubscriber
         {
             var (before, happened) = (auction, EventCodec<AuctionEvent>.Instance.Decode(recorded));
             auction = AuctionRules.Evolve(auction, happened);
-            ended.AddRange(happened is OfferAccepted ? [] : RecordedWarnings.Ended(before, auction, happened.At));
+            ended.AddRange(happened is OfferAccepted ? [] : RecordedWarnings.Ended(before, auction, SeenUntil(happened)));
         }
 
         if (auction is not { Terms: { } terms, Announced.Centre: var centre })

@@ -24,7 +24,9 @@ internal static class LedgerFixture
 
     public static readonly ForfeitureFacts Revoked = new([new("bid_revoked", "招标投标法实施条例 第三十五条", GroundSupport.Shown)], IsAwaited: true);
 
-    public static readonly Story Open = Story.Initial("K").When(By(FirstOfficer, new OpenLedger(TenderId.Create("T-1"), LotId.Create("L1"), null, CentreAccount, Digest.OfUtf8("codes")), Deadline.AddDays(-10)));
+    public static readonly Story Blank = Story.Initial("K");
+
+    public static readonly Story Open = Blank.When(By(FirstOfficer, new OpenLedger(TenderId.Create("T-1"), LotId.Create("L1"), null, CentreAccount, Digest.OfUtf8("codes")), Deadline.AddDays(-10)));
 
     public static CommandEnvelope<LedgerCommand> By(Actor actor, LedgerCommand command, DateTimeOffset? at = null) =>
         new(CommandId.Create(Guid.NewGuid().ToString("N")), actor, at ?? Deadline.AddHours(1), command);
