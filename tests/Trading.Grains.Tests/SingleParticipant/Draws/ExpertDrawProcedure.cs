@@ -70,7 +70,8 @@ internal sealed class ExpertDrawProcedure : SingleProcedure
         var tender = TenderStageFixture.Published.State with { Law = _law };
         var signs = DrawSupervisionIndicators.None with { DisputedAt = Displaced.Any(Disputes) ? Now : null };
         return TenderWarnings.Of(tender, Now, [DrawRoom.Of(_draw)!], _ => signs, [], default)
-            .Where(warning => warning.Rule.IsRecorded || _draw.Stage == DrawStage.Void).Select(warning => warning.Rule.Id);
+            .Where(warning => warning.Rule.IsRecorded || warning.Rule.Id == "expert_draw_voids")
+            .Select(warning => warning.Rule.Id);
     }
 
     public override IEnumerable<string> VerifyArchives() =>
@@ -179,8 +180,7 @@ internal sealed class ExpertDrawProcedure : SingleProcedure
         "move_meeting" => [new MoveMeeting(OfficeHours.From(Now.AddHours(2), TimeSpan.FromHours(1)))],
 
         // Nobody else has the host's key share, so without it the meeting can only be cancelled.
-        "announce" when _draw.Stage is DrawStage.Sealed or DrawStage.Sealing && IdleWaits >= 4 => [new CancelMeeting("无法启封")],
-        "announce" when _draw.Stage == DrawStage.Rounds && IdleWaits >= 4 => Rounds(participant, "void"),
+        "announce" when _draw.Stage is DrawStage.Rounds or DrawStage.Sealed && IdleWaits >= 4 => [new CancelMeeting("无法继续")],
         "announce" when _draw.Paused is { AwaitsResumption: true } => [new AnnounceDrawResumption()],
         _ => _draw.Stage == DrawStage.Rounds ? Rounds(participant, action) : [],
     };
@@ -212,9 +212,11 @@ internal sealed class ExpertDrawProcedure : SingleProcedure
         return new(new(OutageCause.Down, since, Now));
     }
 
-    private (SealNames Command, byte[] File) Seal() => SealedNames.GetOrAdd(_draw.Rounds.Record!, _ => ExpertDrawFixture.Seal(
-        DrawKeyShareHolders.RequestOf(_draw, TestParticipants.CentreKey.Encrypt),
-        DrawnNames.Of("D1", ExpertDrawFixture.Pool, _draw.Outcome)));
+    private (SealNames Command, byte[] File) Seal() => SealedNames.GetOrAdd(
+        _draw.Rounds.Record + string.Concat(_draw.Rounds.Commits.Values.Select(one => one.EncryptionCertificate)),
+        _ => ExpertDrawFixture.Seal(
+            DrawKeyShareHolders.RequestOf(_draw, TestParticipants.CentreKey.Encrypt),
+            DrawnNames.Of("D1", ExpertDrawFixture.Pool, _draw.Outcome)));
 
     private ReleaseHalf KeyShareOf(Participant holder) => new(Convert.ToBase64String(
         KeyShareSealedFile.DecryptKeyShare(_draw.Sealed!.Header, holder == Host ? 1 : 2, holder.Person.EncryptKey) ?? []));
