@@ -30,7 +30,7 @@ internal sealed class LedgerForms(PageLocalizer t, string ledger)
     public CommandForm WaiverAnswer(BondSummary deposit) => new(
         typeof(AnswerWaiver), TargetOf(Role.Supervisor), t["答复保证金退还决定"], "",
         Verdict(
-            "is_approved", "处理结果", Yes(t["认可"], t["财务即可退还。"]), No(t["不予认可"], t["撤销退还决定，由招标人依法决定不予退还。"])),
+            "is_approved", "处理结果", Yes(t["予以认可"], t["财务即可退还。"]), No(t["不予认可"], t["撤销退还决定，由招标人依法决定不予退还。"])),
         Reason("理由"))
     {
         Button = t["签名并决定"], Fixed = new { deposit.Party }, Suffix = deposit.Party.Value, IsEmbedded = true,

@@ -33,7 +33,7 @@ internal sealed record DashboardTask(TenderId Tender, string TenderName, string?
                 return Definition with { Button = "去办理" };
             }
 
-            if (Task.MayBeObsolete == true)
+            if (Task is { MayBeObsolete: true } or { FollowsObjection: true })
             {
                 return Definition with { Sentence = TaskLabels.Sentence(Task) };
             }

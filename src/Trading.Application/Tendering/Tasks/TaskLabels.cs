@@ -292,9 +292,13 @@ internal static class TaskLabels
 
     public static string Sentence(string command) => Find(command)?.Sentence ?? "";
 
-    public static string Sentence(OpenTask task) => task is { Command: "release_bid", MayBeObsolete: true }
-        ? "交易中心有记录丢失，请先核对版本。已撤回或者替换的版本请勿解密，并凭回执提出异议；其余的请按时解密，否则不参加评标。"
-        : Sentence(task.Command);
+    public static string Sentence(OpenTask task) => task switch
+    {
+        { Command: "release_bid", MayBeObsolete: true } =>
+            "交易中心有记录丢失，请先核对版本。已撤回或者替换的版本请勿解密，并凭回执提出异议；其余的请按时解密，否则不参加评标。",
+        { FollowsObjection: true } => "监督人员对直接确定的专家不予认可。请随机抽取，或者另行确定其他专家。",
+        _ => Sentence(task.Command),
+    };
 
     /// <summary>Returns a command's entry; null if the command is not a dashboard task.</summary>
     public static DashboardTaskDefinition? Find(string command) => Rows.GetValueOrDefault(command);

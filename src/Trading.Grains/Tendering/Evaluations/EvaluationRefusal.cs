@@ -190,7 +190,7 @@ public static class EvaluationRefusal
     public static readonly Refusal ClarificationTime = Declare.Invalid(
         "The time allowed for answering a clarification request must be at least 10 minutes (30 where government "
         + "procurement rules require it) and at most 7 days.",
-        "答复澄清的时间过短或过长。",
+        "答复澄清的时间不得少于 10 分钟（政府采购另有规定的为 30 分钟），不得超过 7 日。",
         "docs/concepts/procedure.md 澄清");
     public static readonly Refusal TooManyClarifications = Declare.Conflict(
         "The committee has reached its limit of clarification requests.",

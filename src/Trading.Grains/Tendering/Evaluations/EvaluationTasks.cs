@@ -37,7 +37,10 @@ internal static class EvaluationTasks
         var lacksCommittee = lot is { Stage: LotStage.Evaluating, Evaluation: null, AwaitsSecondOpening: false };
         if (formsAgain || (lacksCommittee && !QualificationRules.IsAwaited(tender, lot)))
         {
-            yield return new(lot.Id, "form_committee", null, null, Article(tender, "招标投标法 第三十七条", "四十七"));
+            yield return new(lot.Id, "form_committee", null, null, Article(tender, "招标投标法 第三十七条", "四十七"))
+            {
+                FollowsObjection = formsAgain ? true : null,
+            };
         }
 
         if (lot is { Stage: LotStage.Evaluating, Evaluation: { } evaluation }
@@ -45,7 +48,10 @@ internal static class EvaluationTasks
                 || evaluation.Seats.Any(seat => seat.Declared is { HasInterest: true })
                 || MemberPresenceRules.HasLongAbsence(evaluation, now)))
         {
-            yield return new(lot.Id, "replace_member", null, null, Article(tender, "招标投标法实施条例 第四十八条", "四十九"));
+            yield return new(lot.Id, "replace_member", null, null, Article(tender, "招标投标法实施条例 第四十八条", "四十九"))
+            {
+                FollowsObjection = isRefused ? true : null,
+            };
         }
     }
 

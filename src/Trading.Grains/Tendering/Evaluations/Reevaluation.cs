@@ -107,13 +107,7 @@ internal static class ReevaluationRules
 
     public static FormerCommittee? CommitteeOf(Lot? lot) =>
         lot is not { Evaluation: null, Former: [.., { Evaluation: { } before, Order.IsNew: var isNew }] } ? null
-            : new(
-                [
-                    .. (isNew ? lot.Former.Select(one => one.Evaluation).OfType<Evaluation>() : [before])
-                        .SelectMany(one => one.Seats)
-                        .Select(seat => seat.Member)
-                ],
-                isNew);
+            : new([.. isNew ? EarlierMembers(lot) : before.Seats.Select(seat => seat.Member)], isNew);
 
     /// <summary>
     /// Checks the committee named for a re-evaluation. It must have exactly the original members or, if the order
@@ -147,7 +141,7 @@ internal static class ReevaluationRules
     /// </summary>
     public static ImmutableArray<Digest>? DrawnExperts(Lot lot, ImmutableArray<Digest>? drawn) => lot.Former is not [.., var last] ? drawn
         : !last.Order.IsNew ? null
-        : drawn?.RemoveAll(one => lot.Former.Any(former => former.Evaluation?.Seats.Any(seat => seat.Member.Certificate == one) == true));
+        : drawn?.RemoveAll(one => EarlierMembers(lot).Any(member => member.Certificate == one));
 
     /// <summary>
     /// Returns the statutory grounds for re-evaluation under the tender's procurement method. Before rules revision 7,
@@ -180,8 +174,14 @@ internal static class ReevaluationRules
         !tender.Rules.CitesCorrectReevaluationArticle || TenderTimeLimitCalculator.FindRulePack(tender).IsProcurement ? cause
             : cause with { Source = cause.Source.Replace("第八十二条", "第八十一条", StringComparison.Ordinal) };
 
-    private static bool ServedBefore(Lot lot, CommitteeMember member) => lot.Former.Any(former =>
-        former.Evaluation?.Seats.Any(seat =>
-            seat.Member.Certificate == member.Certificate
-            || seat.Member.Party == member.Party && member.Kind == MemberKind.Expert) == true);
+    public static bool ServedBefore(Lot lot, CommitteeMember member) => EarlierMembers(lot).Any(earlier =>
+        earlier.Certificate == member.Certificate || (earlier.Party == member.Party && member.Kind == MemberKind.Expert));
+
+    /// <summary>A member who was replaced may have seen the bids and the ranking too.</summary>
+    private static IEnumerable<CommitteeMember> EarlierMembers(Lot lot) =>
+        from evaluation in lot.Former.Select(one => one.Evaluation).OfType<Evaluation>()
+        let replaced = evaluation.FormerMembers.Where(_ => evaluation.Rules.HoldsDecisiveActs)
+            .Select(one => new CommitteeMember(one.Certificate, one.Party, MemberKind.Expert, Employer: null))
+        from member in evaluation.Seats.Select(seat => seat.Member).Concat(replaced)
+        select member;
 }

@@ -240,5 +240,8 @@ public sealed record OpenTask(LotId? Lot, string Command, string? Text, DateTime
     /// <summary>True if the tender continues without this task; otherwise null.</summary>
     public bool? IsOptional { get; init; }
 
+    /// <summary>True if the supervisor objected to the experts whom this task replaces; otherwise null.</summary>
+    public bool? FollowsObjection { get; init; }
+
     internal OpenTask OptionalIf(bool condition) => this with { IsOptional = condition ? true : null };
 }

@@ -15,7 +15,7 @@ internal sealed class HoldForms(PageLocalizer t, TenderId tender, LotId lot, str
     public CommandForm Answer(int number, string consequence, bool annuls) => new(
         typeof(AnswerHold), new($"/api/tenders/{tender}/acts", Role.Supervisor), t["答复待核事项"], "",
         [
-            Verdict("is_approved", "处理结果", Yes(t["认可"], t["下一步照常进行。"]), No(t["不予认可"], consequence)),
+            Verdict("is_approved", "处理结果", Yes(t["予以认可"], t["下一步照常进行。"]), No(t["不予认可"], consequence)),
             FreeText("reason", "理由"),
             .. When(annuls, Line("decision", "处理决定文号") with { Length = 100, ShownWhen = ("is_approved", "false") }),
         ])

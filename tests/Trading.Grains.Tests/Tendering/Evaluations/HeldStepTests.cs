@@ -69,6 +69,18 @@ public sealed class HeldStepTests
         objected.Play.AssertRefused(TenderRefusal.HoldUnknown, Supervisor, Approval);
     }
 
+    [Fact]
+    public void A_replaced_member_cannot_join_the_new_committee()
+    {
+        var held = Replaced(successorFavours: 'B');
+        var replaced = Assert.Single(held.Lot.Evaluation!.FormerMembers);
+
+        var lot = held.When(Supervisor, Objection).Lot;
+
+        var member = ReevaluationRules.CommitteeOf(lot)!.Members.Single(one => one.Certificate == replaced.Certificate);
+        Assert.Equal(nameof(EvaluationRefusal.CommitteeNotNew), ReevaluationRules.CheckMembers(lot, [member])?.Code);
+    }
+
     [Theory]
     [InlineData(899, true)]
     [InlineData(915, false)]
@@ -186,6 +198,7 @@ public sealed class HeldStepTests
         refused.Play.AssertRefused(TenderRefusal.CommitteeNotDrawn, TenderStageFixture.Host, Appointment(null));
 
         var approved = refused.When(TenderStageFixture.Host, form).When(Supervisor, Approval with { Number = 2 });
+        Assert.EndsWith("before: 与事实不符)", approved.Lot.Holds[1].Held.Acts[0].English, StringComparison.Ordinal);
         approved.Play.AssertRefused(TenderRefusal.CommitteeNamed, TenderStageFixture.Host, form);
         var end = Evaluate(approved);
         Assert.Contains("法定情形：技术复杂", end.Printed(), StringComparison.Ordinal);

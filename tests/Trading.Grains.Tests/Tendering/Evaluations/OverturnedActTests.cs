@@ -134,13 +134,25 @@ public sealed class OverturnedActTests
         var minority = Begin(Lowest).SubmitReview().EndReview().SubmitReport().Sign(1).Sign(2, "不同意").Sign(3, "不同意");
         Assert.Equal(LotStage.Evaluated, minority.Sign(4).Sign(5).Lot.Stage);
 
-        var discarded = minority.Sign(4, "不同意");
+        var discarded = minority.Sign(4, "排序有误");
 
         Assert.Equal(EvaluationStage.Summary, discarded.Stage);
         Assert.Contains("reports_discarded", discarded.Warnings());
         var end = discarded.CompleteReport();
         Assert.Contains("第 2、3、4 号评委不同意此前的评标报告", end.Printed(), StringComparison.Ordinal);
+        Assert.Contains("不同意（第 3 号评委）排序有误（第 4 号评委）", end.Printed(), StringComparison.Ordinal);
         VerifyArchives(end.Play);
+    }
+
+    [Fact]
+    public void Ten_minutes_that_shrank_on_their_way_to_the_server_are_lengthened_instead_of_refused()
+    {
+        var reviewing = Begin(Lowest);
+        var until = reviewing.Play.Now.AddMinutes(10).AddMilliseconds(-300);
+
+        var asked = reviewing.When(1, new AskClarification(reviewing.Lot.Id, Party('A'), "请说明", until));
+
+        Assert.True(asked.Lot.Evaluation!.Clarifications[0].Asked.Until >= reviewing.Play.Now.AddMinutes(30));
     }
 
     [Fact]

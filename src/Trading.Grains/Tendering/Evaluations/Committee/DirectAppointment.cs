@@ -52,12 +52,24 @@ public sealed record DirectAppointment(ImmutableArray<int> Seats, string Reason,
     {
         if (Ground is not null)
         {
-            var text = Describe(act.Tender, 0);
+            var appointed = Seats.Select(number => members[number - 1]).ToImmutableArray();
+            var text = WithEarlierObjection(Describe(act.Tender, 0), act.Lot, appointed);
             yield return new StepHeld(act.Id, act.Lot.Holds.Length + 1, [new(HeldActKind.Appointment, text.Id, null, text.Chinese, text.English)])
             {
-                Members = [.. Seats.Select(number => members[number - 1])], At = act.At, By = act.Actor,
+                Members = appointed, At = act.At, By = act.Actor,
             };
         }
+    }
+
+    private static EvaluationFinding WithEarlierObjection(EvaluationFinding text, Lot lot, ImmutableArray<CommitteeMember> appointed)
+    {
+        var objection = lot.Holds.LastOrDefault(one => one is { Answer.IsApproved: false, Held.Members: { } refused }
+            && refused.IntersectBy(appointed.Select(member => member.Party), member => member.Party).Any());
+        return objection is not { Answer.Reason: var reason } ? text : text with
+        {
+            Chinese = $"{text.Chinese}（其中有监督人员此前不予认可的专家：{reason}）",
+            English = $"{text.English} (The supervisor has objected to some of these experts before: {reason})",
+        };
     }
 
     private static ExpertAppointmentRulePack PackOf(Tender tender) =>

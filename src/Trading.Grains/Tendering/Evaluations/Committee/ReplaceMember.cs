@@ -44,6 +44,12 @@ public sealed record ReplaceMember(
             return refusal;
         }
 
+        var needsNewMember = act.Lot is { Evaluation.Rules.HoldsDecisiveActs: true, Former: [.., { Order.IsNew: true }] };
+        if (needsNewMember && ReevaluationRules.ServedBefore(act.Lot, Member))
+        {
+            return EvaluationRefusal.CommitteeNotNew.With("member", Number);
+        }
+
         var isDirect = act.Lot.Evaluation.Rules.ReportsAppointments
             && Member.Kind == MemberKind.Expert && Drawn?.Contains(Member.Certificate) == false;
         var direct = isDirect ? new DirectAppointment([Number], Reason, Ground, act.At) : null;

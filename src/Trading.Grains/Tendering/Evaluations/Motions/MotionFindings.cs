@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Trading.Grains.Law;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -28,13 +29,20 @@ internal static class MotionFindings
         return motion.Act.ToFinding() with
         {
             Id = $"motion {before + 1}",
-            Chinese = $"{motion.Act.Chinese}{chinese}：{motion.Reason}",
-            English = $"{motion.Act.English} {english}: {motion.Reason}",
+            Chinese = $"{motion.Act.Chinese}{chinese}：{Chinese(motion.Opinions) ?? motion.Reason}",
+            English = $"{motion.Act.English} {english}: {English(motion.Opinions) ?? motion.Reason}",
         };
     }
 
     private static EvaluationFinding Describe(ReportDiscarded report, int before) => new(
         $"discarded {before + 1}", FindingWeight.Notice, null, [], EvaluationThresholdIds.PlatformDefault,
-        $"第 {string.Join('、', report.Members)} 号评委不同意此前的评标报告，该报告不生效：{report.Reason}",
-        $"Members {string.Join(", ", report.Members)} dissented from an earlier report, which therefore has no effect: {report.Reason}");
+        $"第 {string.Join('、', report.Members)} 号评委不同意此前的评标报告，该报告不生效：{Chinese(report.Opinions) ?? report.Reason}",
+        $"Members {string.Join(", ", report.Members)} dissented from an earlier report, which therefore has no effect: "
+        + (English(report.Opinions) ?? report.Reason));
+
+    private static string? Chinese(ImmutableArray<MemberOpinion>? opinions) =>
+        opinions is { } all ? string.Concat(all.Select(one => $"{one.Text}（第 {one.Member} 号评委）")) : null;
+
+    private static string? English(ImmutableArray<MemberOpinion>? opinions) =>
+        opinions is { } all ? string.Join(' ', all.Select(one => $"{one.Text} (member {one.Member})")) : null;
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Trading.Grains.Acts;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -9,7 +10,7 @@ namespace Trading.Grains.Evaluations;
 /// motion. The supervisor can lift a mask alone, because that only gives the members more to read.
 /// </summary>
 /// <param name="Motion">The id of one of the acts that the evaluation room lists as <c>overturnable</c>.</param>
-/// <param name="Reason">The reason. The report prints the first one.</param>
+/// <param name="Reason">The reason, which the report prints.</param>
 [Act("表决个人作出的处理", "Votes to overturn one member's act, or to adopt a proposed mask; a majority decides.")]
 [By(Role.Expert, Role.Tenderee, Role.Supervisor), During(LotStage.Evaluating)]
 public sealed record SupportMotion(LotId Lot, string Motion, string Reason) : CommitteeCommand(Lot)
@@ -41,9 +42,13 @@ public sealed record SupportMotion(LotId Lot, string Motion, string Reason) : Co
 
         var motion = new CommitteeMotion(Bidder: subject.Bidder) { Act = Motion, Outcome = outcome };
         var proposed = motion.VotesIn(act.Lot.Evaluation!).Select(vote => vote.Motion.Outcome).Append(outcome);
-        return motion.Vote(
-            act, member.Seat, Reason,
-            first => carried with { Reason = first.Reason, Outcome = proposed.FirstOrDefault(one => one is not null) });
+        var earlier = motion.VotesIn(act.Lot.Evaluation!).Select(vote => new MemberOpinion(vote.Member, vote.Reason));
+        return motion.Vote(act, member.Seat, Reason, first => carried with
+        {
+            Reason = first.Reason,
+            Opinions = [.. earlier, new(member.Seat.Number, Reason)],
+            Outcome = proposed.FirstOrDefault(one => one is not null),
+        });
     }
 }
 
@@ -52,6 +57,9 @@ public sealed record SupportMotion(LotId Lot, string Motion, string Reason) : Co
 [ReplayCheck("review")]
 public sealed record MotionCarried(LotId Lot, MemberAct Act, string Reason) : CommitteeEvent(Lot)
 {
+    /// <summary>The reasons of the members who carried the motion; null if the supervisor decided.</summary>
+    public ImmutableArray<MemberOpinion>? Opinions { get; init; }
+
     /// <summary>The majority's own record of a demonstration; null if the chair must record it again.</summary>
     public DemonstrationOutcome? Outcome { get; init; }
 

@@ -12,6 +12,9 @@ namespace Trading.Grains.Evaluations;
 [ReplayCheck("report")]
 public sealed record ReportDiscarded(LotId Lot, ImmutableArray<int> Members, string Reason) : CommitteeEvent(Lot)
 {
+    /// <summary>Each of their opinions in full.</summary>
+    public ImmutableArray<MemberOpinion>? Opinions { get; init; }
+
     /// <summary>Returns the events that follow a majority's dissent; empty without one.</summary>
     /// <param name="act">The last signature's command.</param>
     /// <param name="signed">The evaluation with that signature.</param>
@@ -24,14 +27,19 @@ public sealed record ReportDiscarded(LotId Lot, ImmutableArray<int> Members, str
         }
 
         var reason = dissents[0].Dissent[0];
+        ImmutableArray<MemberOpinion> opinions =
+            [.. dissents.Select(voice => new MemberOpinion(voice.Member, string.Join(' ', voice.Dissent)))];
 
         // A finding of no competition is all that such a report decides, so the dissent is a vote against it.
         var overturned = from one in MemberActs.Of(act.Tender, act.Lot)
                          where one.Kind == MemberActKind.Competition && signed.Review is { Competition.IsSufficient: false }
-                         select new MotionCarried(act.Id, one, reason) { At = act.At, By = act.Actor };
+                         select new MotionCarried(act.Id, one, reason) { At = act.At, By = act.Actor, Opinions = opinions };
         return
         [
-            new ReportDiscarded(act.Id, [.. dissents.Select(voice => voice.Member)], reason) { At = act.At, By = act.Actor },
+            new ReportDiscarded(act.Id, [.. dissents.Select(voice => voice.Member)], reason)
+            {
+                At = act.At, By = act.Actor, Opinions = opinions,
+            },
             .. overturned,
         ];
     }

@@ -38,7 +38,11 @@ public sealed record AskClarification(
         }
 
         var evaluation = act.Lot.Evaluation!;
-        var minutes = new Rational((Until - act.At).Ticks, TimeSpan.TicksPerMinute);
+
+        // A request spends a moment on its way, and a short time is lengthened anyway.
+        var length = evaluation.Rules.GivesFairTime
+            ? TimeSpan.FromMinutes(Math.Ceiling((Until - act.At).TotalMinutes)) : Until - act.At;
+        var minutes = new Rational(length.Ticks, TimeSpan.TicksPerMinute);
         var time = CommitteeRules.RulePackOf(act.Tender, act.Lot)
             .Check(EvaluationThresholdIds.ClarificationMinutes, minutes);
         var corrected = ConfirmsPrice == true && evaluation.Stage == EvaluationStage.Review
