@@ -116,9 +116,12 @@ public sealed class BlindItemScoringFixture : IAsyncLifetime
 
         FilesBeforeHiding = await Files(member.Client);
         var part = (await member.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).OfItem("quality").Bids[Array.FindIndex(FilesBeforeHiding["quality"], files => files.Contains("2.png"))].Parts[0];
-        foreach (var voter in majority)
+
+        // A picture has no pages, so the vote that names a page counts for the whole file too.
+        foreach (var (index, voter) in majority.Index())
         {
-            await voter.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, new CoveredPage(part.Content, 1, null), "图片里有单位名称"));
+            var page = new CoveredPage(part.Content, 1, index == 0 ? 1 : null);
+            await voter.Client.Execute(TenderApiScenario.Id, new CoverPage(TenderApiScenario.Lot, page, "图片里有单位名称"));
         }
 
         FilesAfterHiding = await Files(member.Client);

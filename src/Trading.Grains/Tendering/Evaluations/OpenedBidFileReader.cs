@@ -82,7 +82,11 @@ public sealed class OpenedBidFileReader(IBidCheckFileSource files) : IDisposable
     /// visible ones. Returns null if there is no such file.
     /// </summary>
     public async ValueTask<CoveredPage?> PageOf(OpenedPart part, int number, int? page, CancellationToken cancellation) =>
-        (await GetVisibleFiles(part, cancellation)).ElementAtOrDefault(number) is { } bidFile ? new CoveredPage(part.Stored(), bidFile.Number, page) : null;
+        (await GetVisibleFiles(part, cancellation)).ElementAtOrDefault(number) is { } bidFile
+
+            // Only a PDF has pages that can be blanked, so any other file is masked in full.
+            ? new CoveredPage(part.Stored(), bidFile.Number, bidFile.Extension == "pdf" ? page : null)
+            : null;
 
     /// <summary>
     /// Returns the index of the first file that cannot be anonymised and has not been hidden in full; null if there is
