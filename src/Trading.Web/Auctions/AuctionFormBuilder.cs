@@ -250,7 +250,7 @@ internal sealed class AuctionFormBuilder(
         }
         else if (room.Pause is not null)
         {
-            if (actor.Role == Role.Supervisor || !ProvenLossRules.AwaitsSupervisor(room.Pause, room.At))
+            if (actor.Role == Role.Supervisor || !ProvenLossRules.AwaitsSupervisor(room.Pause, clock.GetUtcNow()))
             {
                 yield return forms.ResumptionAfterOutage();
             }

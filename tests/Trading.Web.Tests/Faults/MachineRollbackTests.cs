@@ -138,6 +138,9 @@ public sealed class MachineRollbackTests
         Assert.StartsWith("lost: ", seller.Out, StringComparison.Ordinal);
         Assert.Equal((AuctionStage.Paused, 1, Money.FromYuan(7_000_000)), (room.Stage, room.Top!.Number, room.Top.Price));
         Assert.Equal("AuctionLossUnconfirmed", await RefusalOf(() => scenario.Organiser.Client.Execute(id, new ResumeAuction())));
+        Assert.DoesNotContain("id=\"resume_auction", await Read(host, scenario.Organiser, $"auctions/{id}"), StringComparison.Ordinal);
+        host.Clock.MoveTo(room.Pause!.Due);
+        Assert.Contains("id=\"resume_auction", await Read(host, scenario.Organiser, $"auctions/{id}"), StringComparison.Ordinal);
         Assert.Contains("核查丢失的操作", await Read(host, scenario.Supervisor, "desk"), StringComparison.Ordinal);
         await scenario.Supervisor.Client.Execute(new ReviewLoss(1, 1, "快照回退属实"));
         await scenario.Supervisor.Client.Execute(id, new ResumeAuction());
