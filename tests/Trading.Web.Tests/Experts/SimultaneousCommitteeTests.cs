@@ -38,7 +38,9 @@ public sealed class SimultaneousCommitteeTests
         var (first, second) = await BeginBoth(tender, minutesApart: 0);
         await first.Draw();
         var (invited, _) = await PhonesOf(host, first);
+        var root = (await second.Room).Pool!.Root;
         await host.Restart();
+        await second.WaitForNewPool(root);
         await second.Draw();
 
         host.Clock.MoveTo(ExpertDrawScenario.Meeting);
