@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Trading.Application.Platform;
 using Trading.Application.Platform.Outages;
@@ -90,7 +91,7 @@ internal sealed class OutagesModel(
         }
 
         var draw = lot.Opening?.Draw;
-        string[] stated = [.. new[] { draw?.Lost?.Disputed, draw?.Lost?.Earlier }.OfType<string>()];
+        ImmutableArray<string> stated = [.. new[] { draw?.Lost?.Disputed, draw?.Lost?.Earlier }.OfType<string>()];
         return task.Command switch
         {
             "note_lost_draw" => _lossForms.EarlierDraw(Tender.Id.Value, lot.Id.Value, lot.Name, role, stated),

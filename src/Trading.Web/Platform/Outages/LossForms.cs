@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Trading.Grains.Outages;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -28,7 +29,7 @@ internal sealed class LossForms(PageLocalizer t)
         Fixed = new { number, acts }, Suffix = $"{number}", Button = t["确认数据丢失"],
     };
 
-    public CommandForm EarlierDraw(string tender, string lot, string name, Role role, string[] stated) => new(
+    public CommandForm EarlierDraw(string tender, string lot, string name, Role role, ImmutableArray<string> stated) => new(
         typeof(NoteLostDraw), new($"/api/tenders/{tender}/acts", role), $"{t["登记丢失前抽取的系数"]} · {name}",
         t["记录丢失之前已经抽取并公布系数的，请如实登记；是否沿用由监督部门决定。"]
         + (stated is [] ? "" : " " + t["已经登记：{0}", string.Join(" / ", stated)]),
@@ -37,7 +38,7 @@ internal sealed class LossForms(PageLocalizer t)
         Fixed = new { lot }, Suffix = lot, Button = t["登记"],
     };
 
-    public CommandForm DrawDecision(string tender, string lot, string name, string[] stated, string repeated) => new(
+    public CommandForm DrawDecision(string tender, string lot, string name, ImmutableArray<string> stated, string repeated) => new(
         typeof(DecideLostDraw), new($"/api/tenders/{tender}/acts", Role.Supervisor),
         $"{t["决定采用哪一次抽取的系数"]} · {name}",
         stated is not []
