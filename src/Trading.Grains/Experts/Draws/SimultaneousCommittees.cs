@@ -28,7 +28,10 @@ internal static class SimultaneousCommittees
         }
 
         var isLater = own.At == theirs.At ? string.CompareOrdinal(draw.Id.Value, other.Id.Value) > 0 : own.At > theirs.At;
-        var booked = Expected(other).Select(one => one.Person).ToHashSet();
+
+        // The earlier list yields only an expert whom the other has already reached, so that not both give one up.
+        var booked = Expected(other).Where(one => isLater || other.Reached.Contains(one.Place))
+            .Select(one => one.Person).ToHashSet();
         return from one in Expected(draw)
                where booked.Contains(one.Person) && !draw.CheckedIn.ContainsKey(one.Place)
                where isLater || !draw.Reached.Contains(one.Place)
