@@ -52,7 +52,8 @@ public static class AuctionWarnings
             ["deposit_account_replaced"] = facts => Count([facts.Deposits?.View().AccountReplacedAt]),
             ["deposits_unreconciled"] = facts => Count(
                 from deposit in facts.Deposits?.Unreconciled() ?? []
-                where deposit.Status != DepositStatus.Held && facts.Auction!.RecordedRules.ChecksManualDeposits
+                let wasUsed = deposit.Status != DepositStatus.Held || facts.Auction!.BidderOf(deposit.Party)?.IsAdmitted == true
+                where wasUsed && facts.Auction!.RecordedRules.ChecksManualDeposits
                 select (DateTimeOffset?)deposit.EnteredAt),
             ["qualifications_disputed"] = facts => CountHearings(facts, isDefault: false),
             ["defaults_alleged"] = facts => CountHearings(facts, isDefault: true),

@@ -152,6 +152,17 @@ public sealed class ManualEntryTests
     }
 
     [Fact]
+    public void An_unreconciled_entry_that_admitted_a_bidder_still_raises_its_warning_once_it_is_released()
+    {
+        var released = new Deposit(AuctionFixture.Bidder(1).Party, RequiredDeposit, "X777", AuctionFixture.Noon);
+        var compared = new DepositReconciliation([released], [], LedgerView.Of(Bank("S9", InTime, B)));
+
+        var warnings = AuctionWarnings.Of(AuctionFixture.Admitted(law: LawInForce.OfRelease).State, null, AuctionFixture.Noon, compared);
+
+        Assert.Equal(["deposits_unreconciled"], warnings.Select(one => one.Rule.Id));
+    }
+
+    [Fact]
     public void One_officer_who_replaces_the_centres_account_raises_an_alert_that_changing_it_back_does_not_end()
     {
         var opening = new OpenLedger(null, null, "A1", CentreAccount, Open.State.Codes!.Value);

@@ -41,7 +41,7 @@ public sealed class ExpertNotifierCliTests
         Assert.Contains("0 of 3 will come, 1 will not, 3 still to answer", tool.Out, StringComparison.Ordinal);
         await tool.AssertSucceeds(command);
         Assert.Contains("3 of 3 will come, 1 will not, 0 still to answer", tool.Out, StringComparison.Ordinal);
-        Assert.Equal(new CallCount(4, 3, 1), (await scenario.Room).Calls);
+        Assert.Equal(new CallCount(4, 3, 1) { Refused = 1 }, (await scenario.Room).Calls);
         Assert.Empty(answers);
 
         var phones = ExpertDrawScenario.Experts.Select(expert => expert.Phone).ToHashSet();

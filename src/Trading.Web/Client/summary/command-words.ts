@@ -24,6 +24,8 @@ export const members: Labels = {
   agency: ['代理机构', 'Agency'],
   agrees: ['同意', 'Agrees'],
   all_go_on: ['全部进入限时竞价', 'All bidders continue'],
+  earlier: ['丢失之前的系数', 'Earlier coefficient'],
+  keeps_earlier: ['沿用丢失之前的系数', 'The earlier coefficient counts'],
   allows_extension: ['可以顺延截止时间', 'The deadline may be extended'],
   amount: ['金额', 'Amount'],
   appointed: ['直接确定的理由', 'Reason for appointing'],

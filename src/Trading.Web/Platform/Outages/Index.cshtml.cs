@@ -78,7 +78,8 @@ internal sealed class OutagesModel(
         }
 
         var presenters = CommandDefinition.Of(typeof(PresentReceipt)).By.Roles;
-        Forms.AddRange(presenters.Where(visitor.Is).Take(Tender is null ? 1 : 0).Select(_lossForms.Receipt));
+        Forms.AddRange(presenters.Where(visitor.Is).Take(Tender is null ? 1 : 0)
+            .Select(role => _lossForms.Receipt(role, isOpen: Request.Query.ContainsKey("present"))));
     }
 
     private static string PeriodOf(DateTimeOffset since, DateTimeOffset until) => $"{BeijingTime.Second(since)} – {BeijingTime.Second(until)}";

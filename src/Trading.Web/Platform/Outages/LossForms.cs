@@ -13,12 +13,12 @@ internal sealed class LossForms(PageLocalizer t)
 {
     private const string Register = "/api/outages/acts";
 
-    public CommandForm Receipt(Role role) => new(
+    public CommandForm Receipt(Role role, bool isOpen) => new(
         typeof(PresentReceipt), new(Register, role), t["出示回执"],
         t["您有回执、交易中心却没有这一操作的，请在此出示。该项目随即暂停，由监督部门核查；丢失的报价重新有效。"],
         FreeText("receipt", "回执全文") with { Hint = "用记事本打开回执文件，全部复制到这里。", Length = 16_000, Height = 8 })
     {
-        Button = t["出示回执"], IsCollapsed = true, Next = "/outages?presented=true",
+        Button = t["出示回执"], IsCollapsed = !isOpen, Next = "/outages?presented=true",
     };
 
     public CommandForm Review(int number, int acts, string name) => new(
