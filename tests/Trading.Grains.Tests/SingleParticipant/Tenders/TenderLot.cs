@@ -151,7 +151,7 @@ internal sealed partial class TenderLot(TenderProcedure run, LotId id)
                 or EvaluationStage.Completed;
             before = by.Role == Role.Supervisor && changesCommittee ? null : before;
             if (changesCommittee && isRankingKnown && by.Role != Role.Supervisor
-                && run.Steps.Exists(step => step.IsDeviation && step.At == one.At))
+                && run.Steps.Exists(step => step is { IsDeviation: true, Command: not null } && step.At == one.At))
             {
                 before ??= evaluation;
             }
