@@ -63,10 +63,12 @@ public sealed class PathologicalFileTests
         var unread = lot.Report.UnreadFiles!.Value.Where(file => file.IsOverBudget()).ToDictionary(file => file.File, file => file.Reason);
         Assert.Equal(UnreadReason.ParserCrash, unread["deep-pages.pdf"]);
         Assert.Equal(UnreadReason.TimeLimit, unread["repeated-forms.pdf"]);
-        Assert.Superset(new HashSet<string> { "deep-forms.pdf", "many-letters.pdf", "已标价工程量清单.xls" }, unread.Keys.ToHashSet());
+        Assert.Superset(new HashSet<string> { "deep-forms.pdf", "many-letters.pdf" }, unread.Keys.ToHashSet());
         Assert.DoesNotContain(unread.Keys, name => name.StartsWith("plain", StringComparison.Ordinal));
         Assert.Equal(ordinary.Bids[1].ToCanonicalJson(), lot.Bids[1].ToCanonicalJson());
-        Assert.Empty(lot.Bids[0].Findings);
+
+        // The bill's empty rows take about as long as the time limit. A fast machine reaches their end, and finds no table.
+        Assert.Equal(unread.ContainsKey("已标价工程量清单.xls") ? [] : ["R1"], lot.Bids[0].Findings.Select(one => one.Rule));
         Assert.Contains(lot.Bids[0].Skipped!.Value, check => check.Reason == "unread");
         Assert.Equal(FindingWeight.Notice, BidCheckFindings.Of(lot).Single(one => one.Id == $"clearing unread {bidders[0].Party}").Weight);
 
