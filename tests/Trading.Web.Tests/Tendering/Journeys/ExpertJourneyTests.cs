@@ -11,6 +11,7 @@ using Trading.Grains.Evaluations;
 using Trading.Grains.Law;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
+using Trading.Grains.Tenders;
 using Trading.Web.Tests.Demo;
 using Trading.Web.Tests.Deposits;
 using Trading.Web.Tests.Support;
@@ -80,10 +81,22 @@ public sealed class ExpertJourneyTests
         await CheckReevaluationNotice(chair, scenario);
         await award.Appoint(committee);
         await award.RunToResult(_bidders[0], committee);
+        await ApproveChangedFirstPlace(scenario);
         await award.RunToAward();
         await Eventually.WaitFor("the drafts' deletion", async () => await StoredDrafts(host) == 0 ? "" : null);
         using var archive = TenderArchive.Open(await award.Archive(isRestricted: true));
         Assert.Empty((await DemoRunnerTests.Verify(archive)).Where(check => check.IsFailed).Select(check => check.Detail));
+    }
+
+    /// <summary>The tenderee ordered the re-evaluation, so another first place waits for the supervisor.</summary>
+    private static async Task ApproveChangedFirstPlace(TenderApiScenario scenario)
+    {
+        var supervisor = scenario.Supervisor.Client;
+        foreach (var hold in (await supervisor.Mine(TenderApiScenario.Id)).Holds ?? [])
+        {
+            Assert.Equal(HeldActKind.Reevaluation, Assert.Single(hold.Acts).Kind);
+            await supervisor.Execute(TenderApiScenario.Id, new AnswerHold(hold.Lot, hold.Number, IsApproved: true, "评分畸低属实"));
+        }
     }
 
     private static async Task CheckReevaluationNotice(UserBrowser user, TenderApiScenario scenario)
