@@ -59,7 +59,7 @@ public sealed record NotePayment(int Number, Money Amount, DateOnly Day, string 
     }
 
     /// <summary>
-    /// The payee may repeat a pending claim, which confirms it. Whoever's record needs no confirmation may split a
+    /// The payee may repeat a pending claim, which confirms it. A party whose record is final may split a
     /// transfer between amounts payable, by adding a suffix to its reference.
     /// </summary>
     private bool IsKnownTransfer(Contract contract, bool isClaim)

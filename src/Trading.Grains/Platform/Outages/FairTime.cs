@@ -4,7 +4,7 @@ namespace Trading.Grains.Outages;
 
 /// <summary>
 /// The one rule for a time that one person sets for another: it leaves half an hour of working time, so that it cannot
-/// run out unseen at night. Whoever is present may act sooner. The numbers are platform defaults.
+/// run out unseen at night. A person who is present may act sooner. The numbers are platform defaults.
 /// </summary>
 internal static class FairTime
 {

@@ -115,7 +115,7 @@ internal static class AwardArchiveChecks
         var ended = record.Tender.LotsInOrder.Count(lot => lot is { Opening: not null, Award.Published: null }
             and ({ Ending: not null } or { Failed.Article: LotLimit.Article }));
 
-        // A committee is formed anew if the supervisor did not approve its direct appointment.
+        // A committee is formed again if the supervisor did not approve its direct appointment.
         ExpectCount(
             results + rejected + again, typeof(CommitteeFormed), "number of evaluation committees formed", Count(record, typeof(StepHeld)));
 
