@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace Trading.Parsing;
 
 /// <summary>
@@ -50,7 +52,8 @@ public sealed class ParserQueue
     {
         // A queue uses all but two of its pool's workers.
         var options = new ParserOptions { Workers = workers + 2, BudgetFactor = budgetFactor };
-        return new ParserPool(options, WorkerStartInfoFactory.CreateSandboxed).Requests;
+        var name = RandomNumberGenerator.GetHexString(32);
+        return new ParserPool(options, WorkerStartInfoFactory.CreateSandboxed) { Sandbox = name }.Requests;
     }
 
     /// <summary>

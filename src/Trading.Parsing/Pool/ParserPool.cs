@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Security.Cryptography;
 
 namespace Trading.Parsing;
 
@@ -10,25 +8,14 @@ namespace Trading.Parsing;
 /// </summary>
 public sealed class ParserPool
 {
-    private const int MaxAttempts = 3;
-    private const int MaxCachedFailures = 1_000;
-
     private static long _processorTicks;
 
-    private readonly Func<ProcessStartInfo> _command;
-    private readonly SemaphoreSlim _workers;
-    private readonly SemaphoreSlim _backgroundWorkers;
-    private readonly ConcurrentStack<WorkerProcess> _idle = new();
-
-    /// <summary>
-    /// Caches the failures of jobs on small files (one block), so that a repeated request does not use up the time and
-    /// memory limits again.
-    /// </summary>
-    private readonly ConcurrentDictionary<string, JobOutcome> _failures = new();
+    private readonly SemaphoreSlim _slots;
+    private readonly SemaphoreSlim _backgroundSlots;
 
     internal ParserPool(ParserOptions options, Func<ProcessStartInfo> command)
     {
-        (Options, _command, _workers, _backgroundWorkers) = (options, command, new(options.Workers), new(options.Workers - 1));
+        (Options, Workers, _slots, _backgroundSlots) = (options, new(command), new(options.Workers), new(options.Workers - 1));
         (Openings, Requests, Public) = (new(this, isBackground: false), new(this, isBackground: false), new(this, isBackground: true));
     }
 
@@ -38,6 +25,11 @@ public sealed class ParserPool
     internal static ParserPool Shared { get; private set; } = new(new ParserOptions(), WorkerStartInfoFactory.Create);
 
     internal ParserOptions Options { get; }
+
+    internal WorkerSet Workers { get; }
+
+    /// <summary>Identifies a pool of sandboxed workers to the process that feeds them; null for other pools.</summary>
+    internal string? Sandbox { get; init; }
 
     internal ParserQueue Openings { get; }
 
@@ -57,77 +49,13 @@ public sealed class ParserPool
     internal async Task<(JobOutcome Outcome, byte[] Value)> Run(
         JobRequest request, Stream file, Stream? output, bool isBackground, CancellationToken cancellation)
     {
-        request = request with { FirstBlock = new byte[Math.Min(request.Length, Frame.BlockSize)] };
-        file.Position = 0;
-        await file.ReadExactlyAsync(request.FirstBlock, cancellation);
-        if (!_failures.IsEmpty && KeyOf(request) is { } repeated && _failures.TryGetValue(repeated, out var known))
-        {
-            return (known, []);
-        }
-
-        using var background = isBackground ? await Slot.Acquire(_backgroundWorkers, cancellation) : null;
-        using var slot = await Slot.Acquire(_workers, cancellation);
-        var result = await RunWithRetries(request, file, output, cancellation);
+        using var background = isBackground ? await Slot.Acquire(_backgroundSlots, cancellation) : null;
+        using var slot = await Slot.Acquire(_slots, cancellation);
+        var result = await ((file as ISharedFile)?.Share() is { } remote && remote.CanWriteTo(output)
+            ? remote.Parse(request, output, Sandbox, cancellation)
+            : Workers.Run(request, file, output, cancellation));
         Interlocked.Add(ref _processorTicks, result.Outcome.ProcessorTime.Ticks);
-        if (result.Outcome.Failure is not null && KeyOf(request) is { } key)
-        {
-            if (_failures.Count >= MaxCachedFailures)
-            {
-                _failures.Clear();
-            }
-
-            _failures[key] = result.Outcome;
-        }
-
         return result;
-    }
-
-    private static string? KeyOf(JobRequest request) =>
-        request.Length > Frame.BlockSize ? null : Convert.ToHexString(SHA256.HashData(FieldCodec.Encode(request)));
-
-    private async Task<(JobOutcome Outcome, byte[] Value)> RunWithRetries(
-        JobRequest request, Stream file, Stream? output, CancellationToken cancellation)
-    {
-        for (var attempt = 1; ; attempt++)
-        {
-            WorkerProcess? worker = null;
-            try
-            {
-                worker = request.Budget.NeedsOwnWorker ? new WorkerProcess(_command()) : TakeWorker();
-                var result = await worker.Run(request, file, output, cancellation);
-                if (result.Outcome.Failure is null && !request.Budget.NeedsOwnWorker)
-                {
-                    _idle.Push(worker);
-                    worker = null;
-                }
-
-                return result;
-            }
-            catch (ParserUnavailableException e) when (attempt < MaxAttempts && e.InnerException is not OperationCanceledException)
-            {
-                cancellation.ThrowIfCancellationRequested();
-                output?.SetLength(0);
-            }
-            finally
-            {
-                worker?.Dispose();
-            }
-        }
-    }
-
-    private WorkerProcess TakeWorker()
-    {
-        while (_idle.TryPop(out var worker))
-        {
-            if (!worker.HasExited)
-            {
-                return worker;
-            }
-
-            worker.Dispose();
-        }
-
-        return new WorkerProcess(_command());
     }
 
     private sealed class Slot(SemaphoreSlim slots) : IDisposable

@@ -1,17 +1,18 @@
 using System.Security.Cryptography;
 using Microsoft.Win32.SafeHandles;
 using Trading.Grains.Documents;
+using Trading.Parsing;
 
 namespace Trading.Silo.AtRest;
 
-/// <summary>What another process on this machine needs to fill an <see cref="EncryptedTempFile"/>.</summary>
+/// <summary>What another process on this machine needs to read or fill an <see cref="EncryptedTempFile"/>.</summary>
 internal sealed record LentTempFile(string Path, byte[] Key);
 
 /// <summary>
 /// A temporary file whose key exists only in memory, so that neither a crash nor freed disk blocks leave plaintext.
 /// The file is deleted when it is closed.
 /// </summary>
-internal sealed class EncryptedTempFile : SeekableStream
+internal sealed class EncryptedTempFile : SeekableStream, ISharedFile
 {
     private const int Size = SegmentCipher.PlainSize;
 
@@ -41,8 +42,24 @@ internal sealed class EncryptedTempFile : SeekableStream
 
     public override long Length => _length;
 
-    /// <summary>Opens another process's empty file, which stays when this stream is closed.</summary>
-    public static EncryptedTempFile Borrow(LentTempFile lent) => new(lent, FileMode.Open, FileOptions.None);
+    /// <summary>Returns this file as another process reaches it; null if none does.</summary>
+    public Func<LentTempFile, IRemoteFile?>? Remote { get; init; }
+
+    /// <summary>Opens another process's file, which stays when this stream is closed.</summary>
+    /// <param name="length">The number of bytes that may be read.</param>
+    public static EncryptedTempFile Borrow(LentTempFile lent, long length = 0) =>
+        new(lent, FileMode.Open, FileOptions.None) { _length = length, _loadedSegment = -1 };
+
+    public IRemoteFile? Share()
+    {
+        var remote = Remote?.Invoke(_place);
+        if (remote is not null)
+        {
+            StoreSegment();
+        }
+
+        return remote;
+    }
 
     /// <summary>Lets another process fill this empty file, which must not be used until <see cref="TakeBack"/>.</summary>
     public LentTempFile Lend() => _place;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Trading.Proofs.Primitives;
+using Trading.Silo.FileWork;
 using Trading.Silo.Schedules;
 using Trading.Silo.Storage;
 
@@ -24,19 +25,26 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
     /// </summary>
     private const int FileCost = 64 * 1024;
 
+    /// <summary>A document up to this size costs the node less to read than to hand to its child.</summary>
+    private const int LargestReadHere = 256 * 1024;
+
     private readonly ConcurrentDictionary<Digest, bool> _damaged = [];
     private readonly FileDocumentStore _store;
     private readonly SiloOptions _options;
     private readonly JobScheduler _jobs;
+    private readonly FileWorkQueue _queue;
+    private readonly FileJobRunner _runner;
     private readonly ILogger _log;
     private string[] _saved;
     private Digest _cursor;
     private long _budget;
     private long? _passBegan;
 
-    public DocumentIntegrityScanner(FileDocumentStore store, SiloOptions options, JobScheduler jobs, ILogger<DocumentIntegrityScanner> log)
+    public DocumentIntegrityScanner(
+        FileDocumentStore store, SiloOptions options, JobScheduler jobs, FileWorkQueue queue, FileJobRunner runner,
+        ILogger<DocumentIntegrityScanner> log)
     {
-        (_store, _options, _jobs, _log) = (store, options, jobs, log);
+        (_store, _options, _jobs, _queue, _runner, _log) = (store, options, jobs, queue, runner, log);
         _saved = Array.FindAll(TextFile.Lines(StateFile), line => Digest.TryParse(line, out _));
         _cursor = _saved.Select(Digest.Parse).FirstOrDefault();
         foreach (var digest in _saved.Skip(1).Select(Digest.Parse).Union(store.MissingAtStart).Take(MaxTrackedDamaged))
@@ -53,7 +61,7 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
     /// <summary>Checks one document now. A deleted document is not intact, but is not reported as damaged either.</summary>
     public async Task<bool> IsIntact(Digest digest, CancellationToken cancellation)
     {
-        var isIntact = await _store.Index.SizeOf(digest) is { } size && await _store.IsIntact(digest, size, cancellation);
+        var isIntact = await _store.Index.SizeOf(digest) is { } size && await Verify(digest, size, cancellation);
         await Record(digest, isIntact);
         return isIntact;
     }
@@ -95,6 +103,19 @@ internal sealed partial class DocumentIntegrityScanner : BackgroundService
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         _jobs.RunPeriodically("document-check", TimeSpan.FromMinutes(1), Run, stoppingToken);
+
+    private async Task<bool> Verify(Digest digest, long size, CancellationToken cancellation)
+    {
+        if (size <= LargestReadHere)
+        {
+            return await _store.IsIntact(digest, size, cancellation);
+        }
+
+        var job = new VerifyFileJob(digest);
+        var result = await _queue.Run(
+            FileWorkPriority.Background, () => _runner.Run<VerifyFileResult>(job, cancellation), cancellation);
+        return result.IsIntact;
+    }
 
     private async Task ContinuePass(CancellationToken cancellation)
     {

@@ -18,6 +18,9 @@ internal abstract record FileJob
     /// <summary>False for a job that must run in the node's own process (docs/decisions/0055).</summary>
     internal virtual bool RunsInChild => true;
 
+    /// <summary>False for a job that a node may only give to its own child.</summary>
+    internal virtual bool MayArriveByGrain => true;
+
     /// <summary>
     /// Omits the content, because Orleans logs the arguments of failed calls and a job may hold secrets.
     /// </summary>

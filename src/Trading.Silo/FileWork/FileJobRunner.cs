@@ -22,6 +22,10 @@ internal sealed class FileJobRunner(
             : FileJobContext.Run(job, new(documents, ReadEvents, LoadReading, _data, services, log), report, cancellation),
         new StagingArea(documents));
 
+    /// <summary>Runs a job that writes no documents in this node's child. The caller limits the number of jobs.</summary>
+    public async Task<TResult> Run<TResult>(FileJob job, CancellationToken cancellation) where TResult : FileJobResult =>
+        (TResult)(await RunInChild(job, (_, _) => { }, cancellation)).Result!;
+
     private async Task<FileJobStatus> RunInChild(FileJob job, Action<int, int> report, CancellationToken cancellation)
     {
         var office = (services.GetService<ParserOptions>() ?? new ParserOptions()).LibreOffice;

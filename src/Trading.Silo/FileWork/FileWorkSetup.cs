@@ -45,7 +45,10 @@ internal static partial class FileWorkSetup
         {
             var files = new BidCheckFileSource(
                 new StagedJobDocuments(node.GetRequiredService<WorkerDocumentStore>().ForJobs),
-                node.GetRequiredService<SiloOptions>().Data);
+                node.GetRequiredService<SiloOptions>().Data)
+            {
+                Runner = node.GetRequiredService<FileJobRunner>,
+            };
             files.DeleteLeftovers();
             return files;
         });

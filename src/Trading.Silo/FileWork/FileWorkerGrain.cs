@@ -51,6 +51,11 @@ internal abstract class FileWorkerGrain(FileJobRunner runner) : Grain, IFileWork
                 $"The node runs release {FileJobRequest.ThisRelease}, but the leader runs {request.Release}.");
         }
 
+        if (!request.Job.MayArriveByGrain)
+        {
+            throw new InvalidOperationException($"A grain does not run a {request.Job}.");
+        }
+
         if (!_attempts.TryGetValue(request.Attempt, out var job))
         {
             _attempts[request.Attempt] = job = runner.Start(request.Job);

@@ -471,7 +471,7 @@ public sealed class SqliteBackupTests() : BackupTests(TestDatabaseKind.Sqlite)
 
         async Task<Digest[]> RunTwice()
         {
-            using var checker = new DocumentIntegrityScanner(store, options, null!, NullLogger<DocumentIntegrityScanner>.Instance);
+            using var checker = ActivatorUtilities.CreateInstance<DocumentIntegrityScanner>(node.Services, store, options);
             await checker.Run(default);
             await checker.Run(default);
             return [.. checker.Damaged];

@@ -1,3 +1,5 @@
+using Trading.Parsing;
+
 namespace Trading.Grains.Documents;
 
 /// <summary>Gives several readers their own window on one seekable stream, and closes it after the last of them.</summary>
@@ -5,6 +7,9 @@ internal sealed class SharedStream(Stream source) : IDisposable
 {
     private readonly SemaphoreSlim _gate = new(1);
     private int _referenceCount = 1;
+
+    /// <summary>The source as another process reaches it, if one does.</summary>
+    public IRemoteFile? Remote { get; init; } = (source as ISharedFile)?.Share();
 
     private Stream Source => source;
 
@@ -27,11 +32,13 @@ internal sealed class SharedStream(Stream source) : IDisposable
         }
     }
 
-    private sealed class Window(SharedStream shared, long start, long length) : SeekableStream
+    private sealed class Window(SharedStream shared, long start, long length) : SeekableStream, ISharedFile
     {
         private int _isClosed;
 
         public override long Length => length;
+
+        public IRemoteFile? Share() => shared.Remote?.From(start);
 
         public override int Read(Span<byte> buffer)
         {

@@ -16,7 +16,10 @@ public sealed class TenderDocumentParser(ParserQueue queue, OfficeConverter? off
 
     public bool CanRecognize => ocr is not null;
 
-    public TenderDocumentParser WithoutOcr() => new(queue, office, ocr: null);
+    /// <summary>Creates the empty streams for unpacked and converted files.</summary>
+    internal Func<Stream> Spool { get; init; } = () => new MemoryStream();
+
+    public TenderDocumentParser WithoutOcr() => new(queue, office, ocr: null) { Spool = Spool };
 
     /// <summary>Reads a file's content and finds the terms in it.</summary>
     public async Task<TenderReading> Read(
@@ -42,7 +45,8 @@ public sealed class TenderDocumentParser(ParserQueue queue, OfficeConverter? off
             }
             else if (converts || scans?.HasWork(part) == true)
             {
-                using var unpacked = member.Name == name ? null : await Unpack(file, name, member.Name, cancellation);
+                await using var unpacked = member.Name == name ? null : Spool();
+                await (unpacked is null ? Task.CompletedTask : Unpack(file, name, member.Name, unpacked, cancellation));
                 part = converts
                     ? await Convert(unpacked ?? file, part, scans, progress, cancellation)
                     : await scans!.Complete(unpacked ?? file, part, cancellation);
@@ -83,10 +87,9 @@ public sealed class TenderDocumentParser(ParserQueue queue, OfficeConverter? off
         return result.Value ?? DocumentContent.NotRead(name, UnreadCause.ParserStopped);
     }
 
-    /// <returns>An empty stream if the member cannot be unpacked.</returns>
-    private async Task<MemoryStream> Unpack(Stream zip, string name, string member, CancellationToken cancellation)
+    /// <param name="unpacked">Stays empty if the member cannot be unpacked.</param>
+    private async Task Unpack(Stream zip, string name, string member, Stream unpacked, CancellationToken cancellation)
     {
-        var unpacked = new MemoryStream();
         var result = await queue.Write(
             zip, (Name: name, Member: member), unpacked,
             static (zip, path, output) =>
@@ -96,7 +99,6 @@ public sealed class TenderDocumentParser(ParserQueue queue, OfficeConverter? off
             },
             cancellation, BudgetFor(zip.Length));
         unpacked.SetLength(result.Value ? unpacked.Length : 0);
-        return unpacked;
     }
 
     private async Task<DocumentContent> Convert(
@@ -104,7 +106,7 @@ public sealed class TenderDocumentParser(ParserQueue queue, OfficeConverter? off
         CancellationToken cancellation)
     {
         var name = part.Files[0].Name;
-        using var pdf = new MemoryStream();
+        await using var pdf = Spool();
         try
         {
             if (!await office!.ToPdf(queue, word, pdf, cancellation))

@@ -159,7 +159,7 @@ internal sealed class CommandOriginQuery(
             _packageFacts.Clear();
         }
 
-        await using var package = await files.Open(content, cancellation);
+        await using var package = await files.OpenInPlace(content, cancellation) ?? await files.Open(content, cancellation);
         var parsed = await ParserQueue.Requests.Run(package, ReaderEdition.Second, AuthoringMetadataReader.Read, cancellation);
         return _packageFacts[content] = parsed.Failure is not null ? null
             : (parsed.Value ?? []).Where(fact => fact.Kind == FactKind.FileId || MachineKinds.Contains(fact.Kind)).ToImmutableArray();

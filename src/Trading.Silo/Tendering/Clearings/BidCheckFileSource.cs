@@ -4,6 +4,7 @@ using Trading.Grains.Documents;
 using Trading.Proofs.Primitives;
 using Trading.Silo.AtRest;
 using Trading.Silo.Documents;
+using Trading.Silo.FileWork;
 using Trading.Silo.Storage;
 
 namespace Trading.Silo.Tendering.Clearings;
@@ -23,6 +24,9 @@ internal sealed class BidCheckFileSource : IBidCheckFileSource
 
     internal BidCheckFileSource(IJobDocuments documents, string data) =>
         (_documents, _folder) = (documents, Path.Combine(data, "clearing"));
+
+    /// <summary>Returns the runner whose child parses these streams; null if this process feeds the parsers.</summary>
+    internal Func<FileJobRunner>? Runner { get; init; }
 
     /// <summary>Deletes temporary files left by a crash.</summary>
     public void DeleteLeftovers()
@@ -55,14 +59,13 @@ internal sealed class BidCheckFileSource : IBidCheckFileSource
 
     public async Task<Stream?> OpenInPlace(Digest document, CancellationToken cancellation)
     {
-        var content = await _documents.Open(document, cancellation);
-        if (content is not { CanSeek: false })
+        if (await _documents.Open(document, cancellation) is not { } content)
         {
-            return content;
+            return null;
         }
 
-        await content.DisposeAsync();
-        return null;
+        using var shared = new SharedStream(content) { Remote = RemoteAt(new(document, Copy: null)) };
+        return content.CanSeek ? shared.Open(0, content.Length) : null;
     }
 
     /// <summary>Loads the bid checking reports that an event references.</summary>
@@ -79,5 +82,10 @@ internal sealed class BidCheckFileSource : IBidCheckFileSource
         return bytes.ToArray();
     }
 
-    public Stream Spool() => new EncryptedTempFile(Path.Combine(_folder, Path.GetRandomFileName()));
+    public Stream Spool() => new EncryptedTempFile(Path.Combine(_folder, Path.GetRandomFileName()))
+    {
+        Remote = copy => RemoteAt(new(Document: null, copy)),
+    };
+
+    private ChildParsedFile? RemoteAt(FilePlace place) => Runner is null ? null : new ChildParsedFile(Runner(), place);
 }

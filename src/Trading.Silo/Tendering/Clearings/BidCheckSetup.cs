@@ -2,7 +2,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Trading.Documents;
 using Trading.Grains.Clearings;
+using Trading.Grains.Documents;
 using Trading.Grains.Evaluations;
+using Trading.Silo.FileWork;
 using Trading.Silo.Tendering.Evaluations;
 using Trading.Silo.Tendering.Readings;
 
@@ -13,7 +15,11 @@ public static class BidCheckSetup
 {
     public static IServiceCollection AddBidChecks(this IServiceCollection services)
     {
-        services.AddSingleton<BidCheckFileSource>();
+        services.AddSingleton(node =>
+            new BidCheckFileSource(node.GetRequiredService<IDocumentStore>(), node.GetRequiredService<SiloOptions>())
+            {
+                Runner = node.GetRequiredService<FileJobRunner>,
+            });
         services.AddSingleton<IBidCheckFileSource>(provider => provider.GetRequiredService<BidCheckFileSource>());
         services.AddSingleton<IBidFileWorkers, BidFileWorkers>();
         services.TryAddSingleton(new SealTrust([], AllowTestOnly: false));

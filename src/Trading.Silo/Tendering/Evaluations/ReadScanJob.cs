@@ -9,10 +9,7 @@ internal sealed partial record ReadScanJob(OpenedPart Part, int Number, OcrReque
 {
     internal override string Key => $"scan/{Part.Stored()}/{Number}/{Request.Page}";
 
-    /// <summary>
-    /// The job only feeds the node's sandboxed OCR workers, from the copy that the viewer has unpacked. A child would
-    /// need a second set of both.
-    /// </summary>
+    /// <summary>The node only finds the copy that it has unpacked. Its child feeds that to the OCR workers.</summary>
     internal override bool RunsInChild => false;
 
     internal override async Task<FileJobResult> Run(FileJobContext context, CancellationToken cancellation)

@@ -1,5 +1,6 @@
 using Trading.Application.Onsite.Assist;
 using Trading.Application.Tendering.Evaluations;
+using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Parsing;
 using Trading.Web.Tendering.BidEvidence;
@@ -17,7 +18,8 @@ internal static class AssistSetup
         .AddSingleton<OcrEngine>()
         .AddSingleton<IOcrEngine>(provider => provider.GetRequiredService<OcrEngine>())
         .AddSingleton(provider => TenderPageRecognizer.CreateParser(
-            provider.GetRequiredService<ParserOptions>(), provider.GetRequiredService<IOcrEngine>()))
+            provider.GetRequiredService<ParserOptions>(), provider.GetRequiredService<IOcrEngine>(),
+            provider.GetRequiredService<IBidCheckFileSource>().Spool))
         .AddSingleton<StoredScans>()
         .AddSingleton<IScanWorkers, ScanWorkers>()
         .AddSingleton<ScanQueue>()

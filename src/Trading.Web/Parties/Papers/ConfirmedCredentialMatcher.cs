@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Trading.Grains.Papers;
 using Trading.Grains.Shell;
+using Trading.Parsing;
 using Trading.Proofs.Primitives;
 
 namespace Trading.Web.Parties.Papers;
@@ -63,6 +64,7 @@ internal sealed class ConfirmedCredentialMatcher(IGrainFactory grains)
             _digestCache.Clear();
         }
 
-        return _digestCache[(content, number)] = await Sm3.HashAsync(file, cancellation);
+        var hashed = await ParserQueue.Requests.Run(file, 0, static (bytes, _) => Sm3.HashAsync(bytes).Result, cancellation);
+        return hashed.Failure is null ? _digestCache[(content, number)] = hashed.Value : null;
     }
 }

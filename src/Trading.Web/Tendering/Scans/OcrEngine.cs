@@ -17,11 +17,11 @@ internal sealed class OcrEngine(ParserOptions options) : IOcrEngine
     public static ScanLine[]? LinesOf(OcrResult result) =>
         result.Lines is null ? null : JsonSerializer.Deserialize<ScanLine[]>(result.Lines);
 
+    /// <param name="empty">A temporary file, so that the test starts the worker that will read the node's files.</param>
     /// <exception cref="ParserUnavailableException">The libraries or models cannot be loaded.</exception>
-    public async Task SelfTest(CancellationToken cancellation)
+    public async Task SelfTest(Stream empty, CancellationToken cancellation)
     {
-        var result = await Queue.Run(
-            Stream.Null, 0, static (_, _) => ScanReader.SelfTest(), cancellation, ScanReader.Budget);
+        var result = await Queue.Run(empty, 0, static (_, _) => ScanReader.SelfTest(), cancellation, ScanReader.Budget);
         if (!result.Value)
         {
             throw new ParserUnavailableException($"The self-test failed. {result.Failure}");

@@ -1,3 +1,4 @@
+using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Tenders;
 using Trading.Parsing;
@@ -21,7 +22,8 @@ internal interface IScanWorkers
 /// was read before comes from the store.
 /// </summary>
 internal sealed class ScanWorkers(
-    OcrEngine engine, IBidFileWorkers workers, ISupervisedTenders tenders, StoredScans stored) : IScanWorkers
+    OcrEngine engine, IBidFileWorkers workers, IBidCheckFileSource files, ISupervisedTenders tenders, StoredScans stored)
+    : IScanWorkers
 {
     /// <summary>LibreOffice's CPU time is not reported, so a bid is charged this much for each Word file.</summary>
     private static readonly TimeSpan ConversionTime = TimeSpan.FromSeconds(10);
@@ -32,7 +34,11 @@ internal sealed class ScanWorkers(
     public static bool HasIdlePriority(bool isUrgent, IEnumerable<LotStage> lots) =>
         !isUrgent || lots.Contains(LotStage.BidderRelease);
 
-    public Task SelfTest(CancellationToken cancellation) => engine.SelfTest(cancellation);
+    public async Task SelfTest(CancellationToken cancellation)
+    {
+        await using var empty = files.Spool();
+        await engine.SelfTest(empty, cancellation);
+    }
 
     public async Task<ScanOutcome> Run(ScanStep step, CancellationToken cancellation)
     {

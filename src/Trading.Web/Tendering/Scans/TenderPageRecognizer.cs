@@ -9,9 +9,12 @@ namespace Trading.Web.Tendering.Scans;
 /// <summary>Reads the scans in tender documents, with the processor time that nothing else needs.</summary>
 internal sealed class TenderPageRecognizer(IOcrEngine engine) : IPageRecognizer
 {
-    public static TenderDocumentParser CreateParser(ParserOptions options, IOcrEngine engine) => new(
+    public static TenderDocumentParser CreateParser(ParserOptions options, IOcrEngine engine, Func<Stream> spool) => new(
         ParserQueue.Public, OfficeConverter.Find(options.LibreOffice),
-        options.OcrWorkers > 0 ? new TenderPageRecognizer(engine) : null);
+        options.OcrWorkers > 0 ? new TenderPageRecognizer(engine) : null)
+    {
+        Spool = spool,
+    };
 
     public async Task<int> CountPages(Stream picture, CancellationToken cancellation) =>
         (await ParserQueue.Public.Run(picture, DocumentLimits.Pages, TiffPages.Count, cancellation)).Value;

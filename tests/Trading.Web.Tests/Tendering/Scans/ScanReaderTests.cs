@@ -108,7 +108,8 @@ public sealed class ScanReaderTests
         var options = new ParserOptions { OcrWorkers = 1 };
         var png = new MemoryStream(page.Encode(SkiaSharp.SKEncodedImageFormat.Png, 100).ToArray());
 
-        var reading = await TenderPageRecognizer.CreateParser(options, new OcrEngine(options)).Read(png, "a.png", null, default);
+        var reading = await TenderPageRecognizer.CreateParser(options, new OcrEngine(options), () => new MemoryStream())
+            .Read(png, "a.png", null, default);
 
         Assert.Equal(["900000", "60"], reading.Facts.Select(fact => fact.Value));
         Assert.Empty(reading.Content.Unread);

@@ -1,10 +1,9 @@
 using Trading.Proofs.Primitives;
-using Trading.Silo.FileWork;
 using Trading.Silo.Storage;
 
-namespace Trading.Silo.Tendering.Openings;
+namespace Trading.Silo.FileWork;
 
-/// <summary>Reads a sealed file to its end, where the store compares it with its digest.</summary>
+/// <summary>Reads a document to its end, where the store compares it with its digest.</summary>
 internal sealed record VerifyFileJob(Digest File) : FileJob
 {
     private const int BufferSize = 256 * 1024;
