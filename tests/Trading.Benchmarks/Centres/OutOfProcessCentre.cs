@@ -22,9 +22,12 @@ internal sealed class OutOfProcessCentre : IDisposable
 
     /// <summary>Starts a centre in a child process.</summary>
     /// <param name="heapMegabytes">The managed heap limit, or null for none.</param>
-    public static async Task<OutOfProcessCentre> Start(string data, int? heapMegabytes = null)
+    /// <param name="program">Another build of the benchmarks, or null for this one.</param>
+    public static async Task<OutOfProcessCentre> Start(string data, int? heapMegabytes = null, string? program = null)
     {
-        var process = ChildProcess.StartInteractive(heapMegabytes, Step, data);
+        var process = program is null
+            ? ChildProcess.StartInteractive(heapMegabytes, Step, data)
+            : ChildProcess.StartInteractiveFrom(program, Step, data);
         return new OutOfProcessCentre(process, data, new Uri(await process.ReadLine()));
     }
 

@@ -54,6 +54,10 @@ internal sealed class ChildProcess : IDisposable
         return new ChildProcess(Process.Start(start)!);
     }
 
+    /// <summary>Starts a step like <see cref="StartInteractive"/>, but from another build of the benchmarks.</summary>
+    public static ChildProcess StartInteractiveFrom(string program, params string[] step) => new(Process.Start(
+        new ProcessStartInfo(program, ["--step", .. step]) { RedirectStandardInput = true, RedirectStandardOutput = true })!);
+
     /// <summary>Writes a line to the child and returns its reply.</summary>
     public async Task<string> SendLine(string line)
     {

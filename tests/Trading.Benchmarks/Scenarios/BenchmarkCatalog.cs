@@ -11,6 +11,7 @@ internal static class BenchmarkCatalog
         SealingMemoryBenchmark.Scenario,
         JournalAppendBenchmark.Scenario,
         BidSubmissionBenchmark.Scenario,
+        BidSubmissionBenchmark.AgainstEarlier,
         DeadlineRushBenchmark.Scenario,
         OverloadBenchmark.Scenario,
         RoomFanOutBenchmark.Scenario,

@@ -18,6 +18,13 @@ internal static class BidSubmissionBenchmark
 
     public static readonly BenchmarkDefinition Scenario = new("submit", "submissions/s through HTTP, receipts checked", Run);
 
+    /// <summary>
+    /// Compares with the benchmark executable in <c>TRADING_EARLIER</c>. Without it both servers are of this build, which
+    /// shows the noise.
+    /// </summary>
+    public static readonly BenchmarkDefinition AgainstEarlier =
+        new("submit-earlier", "the bid command, in turns with an earlier release", Compare) { Limit = TimeSpan.FromMinutes(20) };
+
     private static async Task Run(BenchmarkContext bench, CancellationToken cancellation)
     {
         // Use the first bids as warm-up, because a production server has JIT-compiled this code long before a bid
@@ -39,6 +46,29 @@ internal static class BidSubmissionBenchmark
                 bench.Rounds, () => MeasureCommandOnly(centre, Take(bids, count), documents, concurrency, alone),
                 () => RawDiskBaseline.MeasureOverwrites(bench.Folder, StatementBytes, duration)));
             ReportCpuCosts(bench, $"the act alone, {concurrency} at once", alone);
+        }
+    }
+
+    private static async Task Compare(BenchmarkContext bench, CancellationToken cancellation)
+    {
+        var (warm, rounds, count) = (bench.Scale(800, 3), bench.Scale(11, 1), bench.Scale(100, 3));
+        using var current = await OutOfProcessCentre.Start(bench.NewFolder("current"));
+        using var earlier = await OutOfProcessCentre.Start(
+            bench.NewFolder("earlier"), program: Environment.GetEnvironmentVariable("TRADING_EARLIER"));
+        var (costs, earlierCosts) = (new List<CpuCost>(), new List<CpuCost>());
+        var rates = await MeasurementRounds.Alternate(rounds, await WarmUp(current, costs), await WarmUp(earlier, earlierCosts));
+        bench.Report.Add($"the act alone, {MaxConcurrency} at once", "1/s", "the earlier release", rates);
+        bench.Report.Add(
+            "the centre's processor time", "ms", "the earlier release",
+            [.. costs.Zip(earlierCosts, (cost, before) => (cost.Centre, before.Centre))]);
+
+        async Task<Func<Task<double>>> WarmUp(OutOfProcessCentre centre, List<CpuCost> measured)
+        {
+            var documents = (await centre.Tender()).DocumentsSm3!.Value;
+            var bidders = await centre.RegisterBidders(warm + (rounds * count));
+            var bids = new Queue<PreparedBid>(await PreparedBid.SealSmall(bidders, await centre.Policy()));
+            await MeasureFullSubmissions(centre, Take(bids, warm), MaxConcurrency, []);
+            return () => MeasureCommandOnly(centre, Take(bids, count), documents, MaxConcurrency, measured);
         }
     }
 
