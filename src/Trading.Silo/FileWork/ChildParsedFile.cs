@@ -4,7 +4,7 @@ using Trading.Silo.AtRest;
 namespace Trading.Silo.FileWork;
 
 /// <summary>One of the node's files, whose parser jobs go through the node's child.</summary>
-internal sealed class ChildParsedFile(FileJobRunner runner, FilePlace place) : IRemoteFile
+internal sealed class ChildParsedFile(Func<FileJobRunner> runner, FilePlace place) : IRemoteFile
 {
     public IRemoteFile From(long start) => new ChildParsedFile(runner, place with { Start = place.Start + start });
 
@@ -15,7 +15,7 @@ internal sealed class ChildParsedFile(FileJobRunner runner, FilePlace place) : I
     {
         var copy = (EncryptedTempFile?)output;
         var job = new ParseFileJob(place, FieldCodec.Encode(request), copy?.Lend(), sandbox);
-        var result = await runner.Run<ParseFileResult>(job, cancellation);
+        var result = await runner().Run<ParseFileResult>(job, cancellation);
         copy?.TakeBack(result.OutputLength);
         return FieldCodec.Decode<(JobOutcome, byte[])>(result.Parsed);
     }

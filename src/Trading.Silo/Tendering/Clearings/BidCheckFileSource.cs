@@ -87,5 +87,5 @@ internal sealed class BidCheckFileSource : IBidCheckFileSource
         Remote = copy => RemoteAt(new(Document: null, copy)),
     };
 
-    private ChildParsedFile? RemoteAt(FilePlace place) => Runner is null ? null : new ChildParsedFile(Runner(), place);
+    private ChildParsedFile? RemoteAt(FilePlace place) => Runner is null ? null : new ChildParsedFile(Runner, place);
 }
