@@ -32,8 +32,9 @@ internal static partial class FileWorkSetup
         });
         services.AddSingleton(node =>
         {
-            var nodes = node.GetRequiredService<FileWorkNodes>();
-            return new FileWorkQueue(() => MachineLimits.FileJobs * nodes.Count);
+            var hasGrains = node.GetService<FileWorkSharing>() is not null;
+            var nodes = hasGrains ? node.GetRequiredService<FileWorkNodes>() : null;
+            return new FileWorkQueue(() => MachineLimits.FileJobs * (nodes?.Count ?? 1));
         });
     }
 
