@@ -63,6 +63,12 @@ internal sealed class WorkerJob(JobRequest request, ParentChannel parent)
         var arguments = Call(Codec(nameof(FieldCodec.Decode), method.GetParameters()[1].ParameterType), request.Arguments);
         var thread = new Thread(() => Parse(method, arguments), request.Budget.Stack) { IsBackground = true };
         WorkerLimits.LimitMemory(request.Budget.Memory);
+        if (request.Budget.NeedsOwnWorker)
+        {
+            // Such a job leaves a program and plaintext behind, which only this worker can remove once its parent is dead.
+            WorkerLimits.CancelParentDeathSignal();
+        }
+
         parent.Send(FrameKind.Started);
         thread.Start();
         while (!thread.Join(PollInterval) && !_isOutOfMemory)

@@ -94,6 +94,18 @@ internal static class WorkerLimits
         }
     }
 
+    /// <summary>
+    /// Keeps the kernel from killing this process with its parent, so that <see cref="ExitIfOrphaned"/> can run its exit
+    /// handlers. Call it on the main thread.
+    /// </summary>
+    public static void CancelParentDeathSignal()
+    {
+        if (OperatingSystem.IsLinux())
+        {
+            LinuxNativeMethods.Control(LinuxNativeMethods.SetParentDeathSignal, 0, 0, 0, 0);
+        }
+    }
+
     public static void ExitIfOrphaned()
     {
         if (OperatingSystem.IsLinux() && LinuxNativeMethods.ParentId() != _parentProcessId)
