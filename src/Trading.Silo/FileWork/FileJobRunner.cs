@@ -22,9 +22,24 @@ internal sealed class FileJobRunner(
             : FileJobContext.Run(job, new(documents, ReadEvents, LoadReading, _data, services, log), report, cancellation),
         new StagingArea(documents));
 
-    /// <summary>Runs a job that writes no documents in this node's child. The caller limits the number of jobs.</summary>
-    public async Task<TResult> Run<TResult>(FileJob job, CancellationToken cancellation) where TResult : FileJobResult =>
-        (TResult)(await RunInChild(job, (_, _) => { }, cancellation)).Result!;
+    /// <summary>
+    /// Runs a job that writes no documents in this node's child, and once more if the child ends meanwhile. The caller
+    /// limits the number of jobs.
+    /// </summary>
+    public async Task<TResult> Run<TResult>(FileJob job, CancellationToken cancellation) where TResult : FileJobResult
+    {
+        var first = child.Current;
+        try
+        {
+            return await RunOnce();
+        }
+        catch (ParserUnavailableException) when (first.HasEnded)
+        {
+            return await RunOnce();
+        }
+
+        async Task<TResult> RunOnce() => (TResult)(await RunInChild(job, (_, _) => { }, cancellation)).Result!;
+    }
 
     private async Task<FileJobStatus> RunInChild(FileJob job, Action<int, int> report, CancellationToken cancellation)
     {

@@ -22,7 +22,7 @@ namespace Trading.Silo.Tests.FileWork;
 [Trait(TestTier.Name, TestTier.Standard)]
 public sealed class FileWorkChildTests : IAsyncLifetime
 {
-    private const int StopSignal = 19;
+    private const int KillSignal = 9, StopSignal = 19;
 
     private readonly TestFolder _data = new();
     private readonly TestClock _clock = new();
@@ -93,6 +93,23 @@ public sealed class FileWorkChildTests : IAsyncLifetime
         _storage.AfterCall = _ => { };
         await AssertOpens();
         Assert.NotSame(first, _child.Current);
+    }
+
+    [Fact]
+    public async Task A_job_that_only_reads_is_repeated_once_after_its_child_is_killed()
+    {
+        var (job, kills) = (new VerifyFileJob(_job.Bid.Parts[1].File), 1);
+        _storage.AfterCall = call =>
+        {
+            if (call == nameof(IFileStorage.LocalPathOf) && kills-- > 0)
+            {
+                Assert.Equal(0, Signal(_child.Current.Id, KillSignal));
+            }
+        };
+        Assert.True((await NewRunner().Run<VerifyFileResult>(job, default)).IsIntact);
+
+        kills = 2;
+        await Assert.ThrowsAsync<ParserUnavailableException>(() => NewRunner().Run<VerifyFileResult>(job, default));
     }
 
     [Fact]
@@ -180,9 +197,11 @@ public sealed class FileWorkChildTests : IAsyncLifetime
         }
     };
 
-    private RunningFileJob Start(FileJob job) => new FileJobRunner(
+    private RunningFileJob Start(FileJob job) => NewRunner().Start(job);
+
+    private FileJobRunner NewRunner() => new(
         new ServiceCollection().BuildServiceProvider(), Documents, journal: null!, new SiloOptions { Data = _data.Path },
-        _child, NullLogger<FileJobRunner>.Instance).Start(job);
+        _child, NullLogger<FileJobRunner>.Instance);
 
     private async Task<FileJobStatus> Run(FileJob job)
     {

@@ -28,9 +28,9 @@ internal sealed class ScanBacklog(TimeProvider clock, long maxBytes = ScanBacklo
             && bid.Files.Select(file => file.Source.Key).SequenceEqual(sources.Select(source => source.Key));
         var files = isKnown ? bid!.Files : FilesOf(sources);
         _bids[key] = bid = new Bid(files, clock.GetUtcNow());
-        return new BidScans(files, new ScanProgress(
-            files.Sum(file => file.Total), files.Sum(file => file.Lines.Count),
-            Readable(bid).Sum(file => file.Pending)));
+        var progress = new ScanProgress(
+            files.Sum(file => file.Total), files.Sum(file => file.Lines.Count), Readable(bid).Sum(file => file.Pending));
+        return new BidScans(files, progress with { IsPaused = Unfinished(bid).Except(Readable(bid)).Any() });
     }
 
     /// <summary>
@@ -74,8 +74,13 @@ internal sealed class ScanBacklog(TimeProvider clock, long maxBytes = ScanBacklo
     private IEnumerable<ScannedFile> Readable(Bid bid)
     {
         var now = clock.GetUtcNow();
+        return Unfinished(bid).Where(file => file.ResumesAt <= now);
+    }
+
+    private static IEnumerable<ScannedFile> Unfinished(Bid bid)
+    {
         var isAtLimit = bid.Files.Sum(file => file.Lines.Count) >= MaxPagesPerBid || bid.Minutes >= MaxMinutesPerBid;
-        return isAtLimit ? [] : bid.Files.Where(file => file.Pending > 0 && file.ResumesAt <= now);
+        return isAtLimit ? [] : bid.Files.Where(file => file.Pending > 0);
     }
 
     private sealed record Bid(ImmutableArray<ScannedFile> Files, DateTimeOffset RequestedAt)

@@ -108,11 +108,11 @@ public sealed class ScanQueueTests
     {
         using var queue = QueueOf(new((step, _) =>
             NameOf(step) == "a1" ? throw new IOException() : Task.CompletedTask));
-        Assert.Equal(new ScanProgress(2, 0, 0), await Settle(queue, "a", 2));
+        Assert.Equal(new ScanProgress(2, 0, 0) { IsPaused = true }, await Settle(queue, "a", 2));
         Assert.Equal(new ScanProgress(2, 2, 0), await Settle(queue, "b", 2));
 
         _clock.Advance(ScanQueue.Pause);
-        Assert.Equal(new ScanProgress(2, 1, 0), await Settle(queue, "a", 2));
+        Assert.Equal(new ScanProgress(2, 1, 0) { IsPaused = true }, await Settle(queue, "a", 2));
     }
 
     [Fact]
