@@ -17,6 +17,9 @@ public sealed record MatrixRow(string Bidder, ImmutableArray<MatrixCell> Cells)
 
     /// <summary>The rules with a price signal whose source only a person can establish.</summary>
     internal ImmutableArray<string> Undecided { get; init; } = [];
+
+    /// <summary>Whether a file that the text comparison could not read in full is, or may be, this bidder's.</summary>
+    internal bool HasUnreadText { get; init; }
 }
 
 /// <summary>The data for a heat map of bidders and checks. Every rule of the pack has a column, even without findings.</summary>
@@ -33,6 +36,10 @@ public sealed record ClearingMatrix(ImmutableArray<string> Rules, ImmutableArray
         var undecided = lot.Report.Signals.Where(signal => signal.HasUnknownSource())
             .SelectMany(signal => signal.Bidders, (signal, bidder) => (Bidder: bidder, signal.Rule))
             .ToLookup(one => one.Bidder, one => one.Rule);
+
+        // The files of blind bids have no owner here.
+        var withUnreadText = (lot.Report.UnreadFiles ?? []).Where(file => !file.IsTenderDocument)
+            .Select(file => file.Bidder).ToHashSet();
         return new ClearingMatrix(rules,
         [
             .. lot.Report.Bidders.Select((bidder, i) => new MatrixRow(bidder.Bidder,
@@ -44,6 +51,7 @@ public sealed record ClearingMatrix(ImmutableArray<string> Rules, ImmutableArray
             {
                 Skipped = lot.Bids[i].Skipped ?? [], Checks = lot.Bids[i].Checks ?? [],
                 Undecided = [.. undecided[bidder.Bidder]],
+                HasUnreadText = withUnreadText.Overlaps([bidder.Bidder, null]),
             }),
         ]);
     }
@@ -67,6 +75,7 @@ public sealed record ClearingMatrix(ImmutableArray<string> Rules, ImmutableArray
         }
 
         var isSkipped = rule == "F17" || row.Skipped.Any(check => check.Covers(rule)); // F17 always records its result.
-        return isSkipped ? CheckResult.NotChecked : CheckResult.Passed;
+        var lacksText = rule == "S11" && row.HasUnreadText;
+        return isSkipped || lacksText ? CheckResult.NotChecked : CheckResult.Passed;
     }
 }

@@ -4,6 +4,7 @@ using DocumentFormat.OpenXml.Spreadsheet;
 using DocumentFormat.OpenXml.Validation;
 using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
+using Trading.Evaluation.Papers;
 using Trading.Evaluation.PriceMethods;
 using Trading.Evaluation.Similarity;
 using Trading.Evaluation.Tests.Bills;
@@ -124,6 +125,22 @@ public sealed class LotBidCheckTests
         Assert.Equal(method.Unbalanced, LotReport.Parse(lot.Report.ToCanonicalJson()).Method.Unbalanced);
         Assert.Contains(method.Describe(), sentence => sentence.Zh.Contains("总价与其最接近的另一投标的单价", StringComparison.Ordinal));
         Assert.Contains(method.Describe(), sentence => sentence.En.Contains("before 30% of its worth", StringComparison.Ordinal) && sentence.Zh.Contains("超过5个百分点", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("A", false, CheckResult.NotChecked, CheckResult.Passed)]
+    [InlineData(null, false, CheckResult.NotChecked, CheckResult.NotChecked)]
+    [InlineData(null, true, CheckResult.Passed, CheckResult.Passed)]
+    public void The_text_comparison_does_not_pass_a_bid_that_may_have_an_unread_file(
+        string? owner, bool isTenderDocument, CheckResult first, CheckResult second)
+    {
+        var lot = Run([With("A", [1]), With("B", [2])]);
+        var unread = new UnreadFile("方案.doc", UnreadReason.UnsupportedFormat) { Bidder = owner, IsTenderDocument = isTenderDocument };
+        var matrix = ClearingMatrix.Of(
+            new ClearedLot(lot.Report with { UnreadFiles = [unread] }, [.. lot.Bids.Select(bid => bid with { Skipped = null })], []),
+            ClearingPack.Works2026);
+
+        Assert.Equal([first, second], matrix.Rows.Select(row => matrix.ResultOf(row, "S11")));
     }
 
     [Fact]

@@ -1,8 +1,11 @@
+using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.AspNetCore.Mvc;
 using Trading.Application.Parties;
 using Trading.Application.Tendering.Clearings;
+using Trading.Evaluation;
+using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Evaluation.Similarity;
 using Trading.Grains.Clearings;
@@ -19,6 +22,8 @@ internal sealed class BidCheckModel(
 {
     /// <summary>Findings or items per page.</summary>
     private const int PageSize = 50;
+
+    private static readonly FrozenSet<string?> FaultCodes = [.. Enum.GetValues<BillFaultKind>().Select(EvaluationJson.EnumName)];
 
     private ImmutableArray<ClearedBid> _bills = [];
     private Role _role;
@@ -65,6 +70,10 @@ internal sealed class BidCheckModel(
 
         return $"{LotAddress}/viewer{QueryString.Create("bid", bidder).Add("file", bill).Add("cell", finding.Cell)}";
     }
+
+    /// <summary>Returns the item that a finding concerns. A reading fault has its code there, which its text explains.</summary>
+    public static string? ItemOf(Finding finding) =>
+        finding.Rule is "R1" or "R2" && FaultCodes.Contains(finding.Subject) ? null : finding.Subject;
 
     public string Here => $"{LotAddress}/clearing";
 

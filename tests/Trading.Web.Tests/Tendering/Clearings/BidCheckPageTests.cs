@@ -95,6 +95,22 @@ public sealed class BidCheckPageTests
     }
 
     [Fact]
+    public async Task An_unreadable_bill_is_explained_without_its_fault_code()
+    {
+        using var published = new MemoryStream(DemoBill.Published());
+        var tender = Trading.Evaluation.Bills.ProjectBillReader.Read(published).Bill!;
+        var lot = LotClearing.Run(new ClearingLot(tender, [new LotBid("A", () => new MemoryStream([1, 2, 3]))]), ClearingPack.Works2026);
+        var scenario = await TenderApiScenario.Start(builder => builder.Services.AddSingleton<IBidCheckService>(new FakeBidCheckService(lot)));
+        await using var host = scenario.Host;
+        using var client = await BrowserLikeHttpClient.Of(host, scenario.Supervisor);
+
+        var place = (await client.Read(Page)).QuerySelector(".findings [data-label='位置']")!;
+
+        Assert.Equal("整个文件", place.TextContent.Trim());
+        Assert.Null(BidCheckModel.ItemOf(lot.Bids[0].Findings[0]));
+    }
+
+    [Fact]
     public async Task Thirty_thousand_items_of_forty_bids_are_paged()
     {
         var few = RunBidCheck();
