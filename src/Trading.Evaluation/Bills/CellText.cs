@@ -56,6 +56,11 @@ internal static class CellText
             && Math.Abs(value) < MaxMagnitude
             && Math.Abs(value = Rounded(value)) < MaxMagnitude);
 
+    /// <summary>Rounds a floating-point number to fifteen significant digits, as a spreadsheet does. A cast would keep the noise.</summary>
+    /// <exception cref="OverflowException">The number is too large for a decimal.</exception>
+    public static decimal ToDecimal(double number) => TrimTrailingZeros(
+        decimal.Parse(number.ToString("G15", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture));
+
     /// <summary>
     /// Parses a number stored as text: ASCII or full-width digits, one decimal point and correctly placed thousands separators. <c>9%</c> is accepted
     /// only for a percentage. More than fifteen digits are rejected, not rounded.

@@ -135,7 +135,7 @@ public static class TableSource
         string text => new SourceCell(text.Trim().TrimStart('\'')),
         DateTime time => new SourceCell(time.ToString("s", CultureInfo.InvariantCulture), IsNumber: true, time),
         TimeSpan hour => new SourceCell(hour.ToString(), IsNumber: true, Epoch + hour),
-        double number => new SourceCell(((decimal)number).ToString(CultureInfo.InvariantCulture), IsNumber: true),
+        double number => new SourceCell(CellText.ToDecimal(number).ToString(CultureInfo.InvariantCulture), IsNumber: true),
         _ => new SourceCell(Convert.ToString(value, CultureInfo.InvariantCulture) ?? "", IsNumber: value is not bool),
     };
 }

@@ -68,11 +68,10 @@ internal static class SpreadsheetFunctions
         return exponent < 0 ? 1 / power : power;
     }
 
-    // The conversion to decimal keeps fifteen digits, as a spreadsheet does.
     private static double Round(double value, double digits, MidpointRounding mode)
     {
         var scale = Power(10, digits);
         return Math.Abs(value * scale) < 1e25
-            ? (double)decimal.Round((decimal)(value * scale), mode) / scale : double.NaN;
+            ? (double)decimal.Round(CellText.ToDecimal(value * scale), mode) / scale : double.NaN;
     }
 }

@@ -26,7 +26,8 @@ internal static class DiscountChecker
             var left = (double)protectedSum * (double)price / ((double)price + Math.Abs(deduction.Cell.Figure));
             collector.Add(
                 "R1", "discount", deduction.Line.PlaceOf(deduction.Cell), subject: deduction.Line.Label?.Words,
-                expected: new BillNumber(protectedSum).InFen().ToString(), found: new BillNumber((decimal)left).InFen().ToString());
+                expected: new BillNumber(protectedSum).InFen().ToString(),
+                found: new BillNumber(CellText.ToDecimal(left)).InFen().ToString());
         }
     }
 

@@ -86,7 +86,7 @@ internal sealed partial class PrescribedShareChecker(
     private static decimal AmountOf(PrintedLine line)
     {
         var cell = line.Cells.LastOrDefault(cell => cell.Words is null && line.Table.KindOf(cell.Column) == ColumnKind.Money);
-        return (decimal)double.MaxNumber(double.MinNumber(cell.Figure, MaxAmount), -MaxAmount);
+        return CellText.ToDecimal(double.MaxNumber(double.MinNumber(cell.Figure, MaxAmount), -MaxAmount));
     }
 
     private static string TextOf(decimal yuan) => yuan.ToString("0.##", CultureInfo.InvariantCulture);
