@@ -11,7 +11,7 @@ import { CompanySeal, repack } from '@web/Tendering/Sealing/forms/company-seal';
 import { readDetail, sizeWarnings } from '@web/Tendering/Sealing/forms/form-choices';
 import { readPages, type Placement } from '@web/Tendering/Sealing/forms/seal-place';
 import { formWarning, sealedForms } from '@web/Tendering/Sealing/forms/seal-search';
-import { FormWording, type FormText } from '@web/Tendering/Sealing/forms/wording';
+import { FormWording } from '@web/Tendering/Sealing/forms/wording';
 import { contentOf, entriesOf } from '@web/Tendering/Sealing/zip-entries';
 import { emptyZip, zipWith } from '@web/Tendering/Sealing/zip-with';
 import { companySeal, facts, now, sealedForm, sealedZip, type SealedPackage } from './company-seal';
@@ -173,7 +173,7 @@ test('two bidders’ forms share no 200 consecutive characters', () => {
       wording.letter('投标函', offer), wording.openingList('开标一览表', offer), wording.smeDeclaration('中小企业声明函', 'works', [firm]),
       wording.powerOfAttorney('授权委托书', { principal: '测试甲', agent: '测试乙', number: '1' }),
       wording.identity('法定代表人身份证明', { principal: '测试甲', post: '经理', identity: '1' }, []),
-    ].flatMap(({ title, addressee, blocks, signatory, signatures, date }: FormText) =>
+    ].flatMap(({ title, addressee, blocks, signatory, signatures, date }) =>
       [bidder, title, addressee, ...blocks.flat(), signatory, ...signatures.map(({ label }) => label), date]).join('');
   };
   assert.deepEqual(textOf('§').replaceAll(' ', '').split('§').filter((shared) => shared.length >= 200), []);

@@ -25,7 +25,7 @@ export const font = new Blob([readFileSync(join(fonts, '400Regular/NotoSerifSC_4
 export async function companySeal(limits = { pdfBytes: 200 << 20, pdfs: 200 }): Promise<CompanySeal> {
   const [certificate, held] = [Certificate.fromPem(vectorText('b.crt')), await readKey(vectorText('b.key'), null)];
   const key = new ConnectorKey({ sign: (_: Bytes, message: Bytes) => held.sign(message) } as never, certificate);
-  const run = (task: keyof PdfTasks, input: never): unknown => pdfTasks[task](input, null as never);
+  const run = <K extends keyof PdfTasks>(task: K, input: PdfTasks[K]['input']): unknown => pdfTasks[task](input, null as never);
   return new CompanySeal({
     worker: { run } as never, signer: { key, certificate }, name: facts.bidder, now: () => now, limits,
     ink: new Uint8Array(100).fill(255, 0, 20),

@@ -23,7 +23,7 @@ async function bundle(files, out) {
     format: 'esm',
     // As for the pages, prefer a package's ES module to its CommonJS build.
     mainFields: ['module', 'main'],
-    target: ['node20'],
+    target: ['node26'],
     outdir: out,
     outExtension: { '.js': '.mjs' },
     alias: { '@client': join(web, 'Client'), '@web': web },

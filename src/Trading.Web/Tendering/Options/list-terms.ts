@@ -19,7 +19,7 @@ interface Entry {
 }
 
 /** Without terms, they are read from the page. Call it before collecting the fields, because it reorders and replaces some. */
-export function applyListTerms(root: HTMLElement, terms: ListTerms | null = termsIn(root)): void {
+export function applyListTerms(root: HTMLElement, terms = termsIn(root)): void {
   if (terms?.pricing) {
     calculatePrice(root, terms.pricing, terms.ceiling);
   }
