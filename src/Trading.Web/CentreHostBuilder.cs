@@ -278,7 +278,7 @@ public static class CentreHostBuilder
     {
         try
         {
-            app.Services.GetService<IStartupValidator>()?.Validate();
+            app.Services.GetService<IAsyncStartupValidator>()?.ValidateAsync().GetAwaiter().GetResult();
         }
         catch (Exception e) when (e is OptionsValidationException or AggregateException)
         {

@@ -18,13 +18,14 @@ public sealed class ValidatedOptionsTests
     [InlineData("Webhooks:Networks", "intranet")]
     [InlineData("Webhooks:Patience", "60.00:00:00")]
     [InlineData("Messages:Smtp", "mail.invalid:25")]
-    public void An_invalid_setting_fails_startup_with_the_settings_name(string setting, string value)
+    public async Task An_invalid_setting_fails_startup_with_the_settings_name(string setting, string value)
     {
         using var services = new ServiceCollection()
             .AddSingleton<IConfiguration>(new ConfigurationBuilder().AddCommandLine([$"--{setting}={value}"]).Build())
             .AddExchange(new ReportingCentre("", "", "", "", "", "", "")).AddFeeds().AddMessages()
             .BuildServiceProvider();
-        var error = Assert.Throws<OptionsValidationException>(services.GetRequiredService<IStartupValidator>().Validate);
+        var error = await Assert.ThrowsAsync<OptionsValidationException>(
+            () => services.GetRequiredService<IAsyncStartupValidator>().ValidateAsync());
         Assert.StartsWith($"{setting} ", Assert.Single(error.Failures), StringComparison.Ordinal);
     }
 }

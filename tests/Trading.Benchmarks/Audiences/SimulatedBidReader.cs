@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Trading.Demo;
 using Trading.Web.Tendering.Viewer;

@@ -90,6 +90,11 @@ public sealed class ArchiveZipReaderTests
     {
         var zip = Zip(("events.jsonl", new byte[ZipFieldPatcher.BombSize])).ToArray();
         ZipFieldPatcher.SetCentralField(zip, 24, 1_000);
+        using var withWrongChecksum = ArchiveZipReader.Open(new MemoryStream([.. zip]));
+        Assert.Throws<InvalidDataException>(() => withWrongChecksum.ReadBytes("events.jsonl"));
+
+        using var truthful = new ZipArchive(Zip(("events.jsonl", new byte[1_000])));
+        ZipFieldPatcher.SetCentralField(zip, 16, truthful.Entries[0].Crc32);
         using var archive = ArchiveZipReader.Open(new MemoryStream(zip));
 
         var before = GC.GetAllocatedBytesForCurrentThread();

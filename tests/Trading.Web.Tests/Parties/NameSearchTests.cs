@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Microsoft.Playwright;
 using Trading.Grains.Shell;
 using Trading.Proofs.Records;

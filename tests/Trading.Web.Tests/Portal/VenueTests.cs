@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using AngleSharp.Html.Dom;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;

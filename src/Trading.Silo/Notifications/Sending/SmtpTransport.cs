@@ -5,6 +5,7 @@ using MailKit.Security;
 using MimeKit;
 using Trading.Connectors.Messaging;
 using Trading.Grains.Notifications;
+using SendResult = Trading.Connectors.Messaging.SendResult;
 
 namespace Trading.Silo.Notifications.Sending;
 

@@ -39,10 +39,11 @@ public sealed class CustomEvaluationMethodTests
     }
 
     [Theory] // With 8.5 points for the team, the plan needs a mean of 21.5 to reach the required 30.
-    [InlineData(21.5, true)]
-    [InlineData(21.4, false)]
-    public void A_lot_fails_if_no_bid_passes_the_first_envelope(decimal plan, bool passes)
+    [InlineData(215, true)]
+    [InlineData(214, false)]
+    public void A_lot_fails_if_no_bid_passes_the_first_envelope(int tenths, bool passes)
     {
+        var plan = tenths / 10m;
         var end = FileAndSignReport(CommitteeFixture.Score(
             RunThroughReview(Gated).When(CommitteeFixture.MemberActor(0), new CloseReview(TestTenderTerms.Lot, null)),
             plan - 1, plan - 0.5m, plan, plan + 0.5m, plan + 1));

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Trading.Client.Messages;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Net;
-using System.Net.Http.Json;
 using DocumentFormat.OpenXml.Packaging;
 using Microsoft.Data.Sqlite;
 using Trading.Demo;
