@@ -20,7 +20,7 @@ export class Key {
   readonly id = sm3(this.spki);
 
   toPem(): string {
-    return this.#pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    return this.#pair.privateKey.export({ type: 'pkcs8', format: 'pem' });
   }
 
   /** DER in base64. */
