@@ -109,7 +109,7 @@ public sealed class OfdPackage : IDisposable
 
         Spend(checked(entry.Length * weight));
         var bytes = new byte[entry.Length];
-        using var content = entry.Open();
+        using var content = new ZipEntryStream(entry);
         content.ReadExactly(bytes);
         return bytes;
     }

@@ -12,7 +12,7 @@ internal sealed record SignedContent(Action<Stream> CopyTo)
 
     public static SignedContent Of(OfdPackage package, string path) => new(sink =>
     {
-        using var part = package.Entry(path)!.Open();
+        using var part = new ZipEntryStream(package.Entry(path)!);
         part.CopyTo(sink);
     });
 

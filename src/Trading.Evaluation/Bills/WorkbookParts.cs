@@ -71,7 +71,7 @@ internal sealed class WorkbookParts
         var settings = _settings.Clone();
         settings.NameTable = names;
         settings.MaxCharactersInDocument = limit;
-        return XmlReader.Create(entry.Open(), settings);
+        return XmlReader.Create(new ZipEntryStream(entry), settings);
     }
 
     public XmlReader OpenWorkbook() => Open(_workbook.Value);
@@ -148,7 +148,7 @@ internal sealed class WorkbookParts
             return found;
         }
 
-        using var part = entry.Open();
+        using var part = new ZipEntryStream(entry);
         var (buffer, kept) = (new byte[1 << 16], 0);
         for (int read; (read = part.Read(buffer, kept, buffer.Length - kept)) > 0 && found.Count < limit;)
         {

@@ -37,7 +37,7 @@ internal static partial class OfficeMetadataCleaner
             var labels = new OfficeHiddenLabelCleaner();
             foreach (var part in package.Entries.Where(entry => entry.Name.Length > 0))
             {
-                using var from = part.Open();
+                using var from = new ZipEntryStream(part);
                 using var to = cleaned.CreateEntry(part.FullName, CompressionLevel.Fastest).Open();
                 Clean(part, from, to, labels, depth);
             }

@@ -105,7 +105,7 @@ public static class PaperPictures
         foreach (var part in package.Entries.Where(part => part.FullName.Contains("/media/", StringComparison.Ordinal))
             .OrderBy(part => part.FullName, StringComparer.Ordinal))
         {
-            using var content = part.Open();
+            using var content = new ZipEntryStream(part);
             yield return ReadPicture(content, part.Length);
         }
     }

@@ -136,7 +136,7 @@ public sealed partial record BidAnonymityCheck(ImmutableArray<string> Unreadable
 
     private static byte[] Unpack(ZipArchiveEntry entry)
     {
-        using var content = entry.Open();
+        using var content = new ZipEntryStream(entry);
         using var bytes = new MemoryStream();
         content.CopyTo(bytes);
         return bytes.ToArray();

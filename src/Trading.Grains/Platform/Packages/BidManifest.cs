@@ -61,7 +61,7 @@ public static class BidManifest
         try
         {
             var bytes = new byte[Math.Clamp(file.Length, 0, limit)];
-            using var content = file.Entry.Open();
+            using var content = new ZipEntryStream(file.Entry);
             return bytes.AsSpan(0, content.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
         }
         catch (Exception e) when (e is InvalidDataException or NotSupportedException or EndOfStreamException)

@@ -27,7 +27,7 @@ public sealed record BidPackageFile(string Path, ZipArchiveEntry Entry)
         {
             // ZipArchive does not expose an entry's compression method or offset, so infer both by reading two bytes.
             // If the second read moves the underlying stream by exactly one byte, the entry is uncompressed.
-            using var content = Entry.Open();
+            using var content = new ZipEntryStream(Entry);
             content.ReadByte();
             var second = package.Position;
             content.ReadByte();

@@ -80,7 +80,7 @@ public sealed record BidPackagePreview(ImmutableArray<string> Files, int Left, s
 
         try
         {
-            using var content = file.Entry.Open();
+            using var content = new ZipEntryStream(file.Entry);
             content.ReadByte();
             return true;
         }

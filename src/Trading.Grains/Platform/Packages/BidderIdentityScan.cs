@@ -78,7 +78,7 @@ public sealed record BidderIdentityScan(bool IsFound, bool IsComplete, Immutable
     private static (string Text, string Attributes) TextOf(ZipArchiveEntry part)
     {
         var (text, attributes) = (new StringBuilder(), new HashSet<string>());
-        using var content = part.Open();
+        using var content = new ZipEntryStream(part);
         using var reader = XmlReader.Create(content);
         while (reader.Read())
         {

@@ -58,7 +58,7 @@ public static class PricedBillLocator
             if (bill is not null)
             {
                 destination.SetLength(0);
-                using var content = bill.Entry.Open();
+                using var content = new ZipEntryStream(bill.Entry);
                 Copy(content, destination);
             }
 
@@ -120,7 +120,7 @@ public static class PricedBillLocator
         foreach (var file in candidates)
         {
             destination.SetLength(0);
-            using (var content = file.Entry.Open())
+            using (var content = new ZipEntryStream(file.Entry))
             {
                 Copy(content, destination);
             }

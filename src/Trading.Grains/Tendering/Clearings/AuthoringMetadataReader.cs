@@ -32,7 +32,7 @@ public static class AuthoringMetadataReader
 
             // Read into a fixed-size buffer, because the length that a zip entry declares cannot be trusted.
             var bytes = new byte[MaximumBytes];
-            using var content = found.Entry.Open();
+            using var content = new ZipEntryStream(found.Entry);
             var length = content.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return [.. PackageFacts.ParseOwn(Encoding.UTF8.GetString(bytes, 0, length)) ?? []];
         }

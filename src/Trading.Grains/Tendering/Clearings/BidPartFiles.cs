@@ -22,7 +22,7 @@ internal sealed record PackageEntry(int Number, string Path, long Length, Reader
         try
         {
             using var opened = BidPackage.Open(package, Edition);
-            using var content = opened.Files[Number].Entry.Open();
+            using var content = new ZipEntryStream(opened.Files[Number].Entry);
             return parse(FileParsers.CopyToMemory(content, Math.Max(0, Length)));
         }
         catch (Exception e) when (BidPackage.IsDamage(e))

@@ -44,7 +44,7 @@ internal static class BidPartZipParser
         try
         {
             using var package = BidPackage.Open(stream);
-            using var content = Papers(package).ElementAt(number).Entry.Open();
+            using var content = new ZipEntryStream(Papers(package).ElementAt(number).Entry);
             content.CopyTo(output);
             return true;
         }

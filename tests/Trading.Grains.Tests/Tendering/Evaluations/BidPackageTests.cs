@@ -57,6 +57,32 @@ public sealed class BidPackageTests
         }
     }
 
+    /// <summary>Released versions read such files, so their archives verify only if this version reads them too.</summary>
+    [Fact]
+    public async Task Wrong_checksums_in_the_package_and_its_workbook_do_not_change_the_total()
+    {
+        var workbook = Encoding.Latin1.GetString(WithWrongChecksums(Encoding.Latin1.GetBytes(Bill(7))));
+        var package = WithWrongChecksums(Zip(null, ("已标价工程量清单.xlsx", workbook)).ToArray());
+        using var strict = new ZipArchive(new MemoryStream(package));
+
+        Assert.Throws<InvalidDataException>(() => strict.Entries[0].Open().CopyTo(Stream.Null));
+        Assert.Equal(Money.FromYuan(7), (await ReadPreview(new MemoryStream(package))).Total);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(200_000)]
+    public void A_file_with_a_wrong_checksum_is_read_to_its_last_byte(int length)
+    {
+        var text = string.Concat(Enumerable.Range(0, length).Select(at => (char)('a' + (at % 23))));
+        using var zip = new ZipArchive(new MemoryStream(WithWrongChecksums(Zip(null, ("a.txt", text)).ToArray())));
+        using var reader = new StreamReader(new ZipEntryStream(zip.Entries[0]));
+
+        Assert.Equal(text, reader.ReadToEnd());
+    }
+
     /// <summary>
     /// The file names do not show which workbook is the priced bill of quantities: 1.xlsx is the unpriced bill and
     /// 2.xlsx the priced one.
@@ -130,6 +156,20 @@ public sealed class BidPackageTests
                 [], []),
             workbook);
         return Encoding.Latin1.GetString(workbook.ToArray());
+    }
+
+    /// <summary>Changes every CRC-32 in a zip's central directory, whose offset is in the last record.</summary>
+    private static byte[] WithWrongChecksums(byte[] zip)
+    {
+        const int ChecksumOffset = 16;
+        var at = BitConverter.ToInt32(zip, zip.Length - 6);
+        while (zip.AsSpan(at).IndexOf("PK\u0001\u0002"u8) is >= 0 and var next)
+        {
+            at += next + ChecksumOffset;
+            zip[at] ^= 0xFF;
+        }
+
+        return zip;
     }
 
     /// <summary>Builds a zip of the given files.</summary>

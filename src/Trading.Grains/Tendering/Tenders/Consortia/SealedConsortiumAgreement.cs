@@ -113,7 +113,7 @@ public static class SealedConsortiumAgreement
             }
 
             var bytes = new byte[only.Length];
-            using var packed = only.Entry.Open();
+            using var packed = new ZipEntryStream(only.Entry);
             packed.ReadExactly(bytes);
             return Encoding.UTF8.GetString(bytes);
         }
