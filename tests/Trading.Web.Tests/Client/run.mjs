@@ -24,6 +24,8 @@ async function bundle(files, out) {
     // As for the pages, prefer a package's ES module to its CommonJS build.
     mainFields: ['module', 'main'],
     target: ['node26'],
+    // Bundled CommonJS packages require Node's own modules, and an ES module has no such function.
+    banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);" },
     outdir: out,
     outExtension: { '.js': '.mjs' },
     alias: { '@client': join(web, 'Client'), '@web': web },
