@@ -81,6 +81,7 @@ internal sealed class ApiCaptureMiddleware(Action<CapturedHttpExchange> onCaptur
         {
             "br" => new BrotliStream(source, CompressionMode.Decompress),
             "gzip" => new GZipStream(source, CompressionMode.Decompress),
+            "zstd" => new ZstandardStream(source, CompressionMode.Decompress),
             _ => source,
         };
         using var plain = new MemoryStream();
