@@ -33,13 +33,15 @@ internal sealed class NodeLifetime : IDisposable
     /// <summary>
     /// The process exit code: 0 after a stop request, or 1 if a background service failed or the leadership changed.
     /// </summary>
-    public int Code => HasLeadChanged || _services.Any(service => service.ExecuteTask?.IsFaulted == true) ? 1 : 0;
+    public int Code => HasLeadChanged || HasServiceFailed ? 1 : 0;
 
     /// <summary>
     /// Whether the node stopped because the cluster's leader changes: either this node lost the leader's lease, or it
     /// is taking over from a leader that is gone.
     /// </summary>
     public bool HasLeadChanged => _lease?.IsLost == true || _monitor?.IsTakingOver == true;
+
+    private bool HasServiceFailed => _services.Any(service => service.ExecuteTask?.IsFaulted == true);
 
     /// <summary>
     /// Adds middleware that aborts server-sent event streams at shutdown, because open streams would delay the
@@ -83,11 +85,18 @@ internal sealed class NodeLifetime : IDisposable
     }
 
     /// <summary>Runs the node until it stops and returns the process exit code.</summary>
-    public async Task<int> Run()
+    public async Task<int> Run() => await Start() ? await WaitForShutdown() : Code;
+
+    /// <summary>Waits until the started node has stopped, and returns the process exit code.</summary>
+    public async Task<int> WaitForShutdown()
     {
-        if (await Start())
+        try
         {
             await _node.WaitForShutdownAsync();
+        }
+        catch (Exception) when (HasServiceFailed)
+        {
+            // The host logs a service's failure, and throws it again once everything has stopped.
         }
 
         return Code;

@@ -73,13 +73,13 @@ internal static class DemoRunner
         var hasPassed = script.IsCompleted && await script;
         if (!options.Exit && (hasPassed || stopping.IsCancellationRequested))
         {
-            await centre.WaitForShutdownAsync();
-            return lifetime.Code;
+            return await lifetime.WaitForShutdown();
         }
 
         await (observer?.OnEnded() ?? Task.CompletedTask);
         await (joined?.StopAsync() ?? Task.CompletedTask);
-        await centre.StopAsync();
+        centre.Lifetime.StopApplication();
+        await lifetime.WaitForShutdown();
         if (hasPassed)
         {
             Summarize(null);
