@@ -62,7 +62,7 @@ public sealed class BucketWriteProbeTests
         await ObjectListingTests.StoreAt(service).ProbeWrite(Bytes);
 
         Assert.Equal(
-            ("/bucket/write-probe", Bytes.Length),
+            ("/bucket/write-probe?x-id=PutObject", Bytes.Length),
             (service.Requests.Last().Target, service.Requests.Last().Body.Length));
     }
 
