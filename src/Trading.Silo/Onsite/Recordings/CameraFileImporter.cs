@@ -64,7 +64,7 @@ internal sealed class CameraFileImporter(
         }
 
         var scan = new CameraScanState();
-        foreach (var seen in _seen.Values.Where(one => one.IsSettled).OrderBy(one => one.File.Name, StringComparer.Ordinal))
+        foreach (var seen in _seen.Values.Where(one => one.IsSettled).OrderBy(one => Path.GetFileName(one.File.FullName), StringComparer.Ordinal))
         {
             cancellation.ThrowIfCancellationRequested();
             var path = Path.GetRelativePath(options.Inbox, seen.File.FullName);
@@ -92,7 +92,7 @@ internal sealed class CameraFileImporter(
     {
         var systemNow = TimeProvider.System.GetUtcNow();
         var before = _seen.GetValueOrDefault(file.FullName);
-        if (before is not null && IsSame(before.File, file))
+        if (before is not null && before.File == FileSnapshot.Of(file))
         {
             before.IsSettled = systemNow - before.Since >= options.Settled;
             return before;
@@ -101,7 +101,7 @@ internal sealed class CameraFileImporter(
         // File times use the system clock, which may differ from the centre's clock. To convert the modification time,
         // subtract the file's age from the centre's current time.
         var age = systemNow - file.LastWriteTimeUtc;
-        return new ObservedFile(file, before?.First ?? systemNow, systemNow, time.GetUtcNow() - (age > TimeSpan.Zero ? age : TimeSpan.Zero));
+        return new ObservedFile(FileSnapshot.Of(file), before?.First ?? systemNow, systemNow, time.GetUtcNow() - (age > TimeSpan.Zero ? age : TimeSpan.Zero));
     }
 
     /// <summary>
@@ -138,7 +138,7 @@ internal sealed class CameraFileImporter(
     {
         if (seen.Length is null)
         {
-            await using var head = seen.File.OpenRead();
+            await using var head = File.OpenRead(seen.File.FullName);
             seen.Length = Mp4DurationReader.Of(head) ?? TimeSpan.Zero;
         }
 
@@ -179,7 +179,7 @@ internal sealed class CameraFileImporter(
 
         if (!seen.IsKept)
         {
-            await using var video = seen.File.OpenRead();
+            await using var video = File.OpenRead(seen.File.FullName);
             refusal = await intake.Receive(camera, until, video, bookings, cancellation);
             seen.IsKept = refusal is null;
         }
@@ -247,19 +247,23 @@ internal sealed class CameraFileImporter(
     /// <summary>Deletes the file only if it is unchanged since the scan.</summary>
     private static void Remove(ObservedFile seen)
     {
-        if (new FileInfo(seen.File.FullName) is { Exists: true } file && IsSame(seen.File, file))
+        if (new FileInfo(seen.File.FullName) is { Exists: true } file && seen.File == FileSnapshot.Of(file))
         {
             file.Delete();
         }
     }
 
-    private static bool IsSame(FileInfo one, FileInfo other) => (one.Length, one.LastWriteTimeUtc) == (other.Length, other.LastWriteTimeUtc);
+    /// <summary>A file's state at one moment. A <see cref="FileInfo"/> forgets it when the file is opened.</summary>
+    private sealed record FileSnapshot(string FullName, long Length, DateTime LastWriteTimeUtc)
+    {
+        public static FileSnapshot Of(FileInfo file) => new(file.FullName, file.Length, file.LastWriteTimeUtc);
+    }
 
     /// <summary>A camera file seen by the scans.</summary>
     /// <param name="First">When a file of this name was first seen, by the system clock.</param>
     /// <param name="Since">When the file was last seen to change.</param>
     /// <param name="Written">When the file was last modified, by the centre's clock.</param>
-    private sealed record ObservedFile(FileInfo File, DateTimeOffset First, DateTimeOffset Since, DateTimeOffset Written)
+    private sealed record ObservedFile(FileSnapshot File, DateTimeOffset First, DateTimeOffset Since, DateTimeOffset Written)
     {
         public bool IsSettled { get; set; }
 

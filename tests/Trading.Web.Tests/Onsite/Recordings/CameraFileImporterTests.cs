@@ -7,6 +7,7 @@ using Trading.Grains.Recordings;
 using Trading.Grains.Shell;
 using Trading.Grains.Venues;
 using Trading.Proofs.Primitives;
+using Trading.Silo.Onsite.Recordings;
 using Trading.Web.Tests.Support;
 using static Trading.Web.Tests.Onsite.Recordings.RecordingSteps;
 
@@ -53,6 +54,30 @@ public sealed class CameraFileImporterTests : IDisposable
         await AssertFullStoreOnlyBlocksImports();
         await AssertRecentFileIsNotImported();
         await AssertKeyExpiryWarning();
+    }
+
+    [Fact]
+    public async Task A_file_that_is_completed_just_after_it_was_read_is_read_again()
+    {
+        _scenario = await TenderApiScenario.Start();
+        await using var host = _scenario.Host;
+        await _scenario.Organiser.Client.Execute(new AddVenue(Room));
+        host.Clock.MoveTo(BookingStart.AddMinutes(30));
+        var importer = ActivatorUtilities.CreateInstance<CameraFileImporter>(
+            host.App.Services, new RecordingOptions { Inbox = Inbox, Settled = TimeSpan.Zero });
+        var video = BuildMp4(300);
+        CurrentReads.Require();
+
+        Assert.Equal("CameraFileUnreadable", await RefusalOf(video[..^10]));
+        Assert.Equal("RecordingUnbooked", await RefusalOf(video));
+
+        async Task<string> RefusalOf(byte[] content)
+        {
+            WriteToInbox($"{Room}/20260304-100000.mp4", content);
+            await importer.Scan(CancellationToken.None); // finds the change
+            await importer.Scan(CancellationToken.None); // reads the settled file
+            return Assert.Single(importer.Waiting).Why.Code;
+        }
     }
 
     public void Dispose() => Directory.Delete(_disk, recursive: true);
