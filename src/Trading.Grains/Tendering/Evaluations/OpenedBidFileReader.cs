@@ -182,6 +182,12 @@ public sealed class OpenedBidFileReader(IBidCheckFileSource files) : IDisposable
         return new(part.Stored(), listed, isBlind, isBlind ? [.. covered] : []);
     }
 
+    /// <summary>Returns the masked pages by the number of their listed file. A null page stands for the whole file.</summary>
+    internal async ValueTask<ILookup<int, int?>> MasksOf(OpenedPart part, CancellationToken cancellation) =>
+        (await GetVisibleFiles(part, cancellation)).Index()
+            .SelectMany(one => CoveredIn(part, one.Item), (one, mask) => (Number: one.Index, mask.Page))
+            .ToLookup(one => one.Number, one => one.Page);
+
     internal async Task<Stream?> OpenRanges(ShownBidFile file, CancellationToken cancellation) =>
         (file.IsBlind ? null : await OpenInPlace(file.Part, file.File, cancellation))
         ?? await _copies.Open(file.Key(), () => Open(file, CancellationToken.None), cancellation);

@@ -161,17 +161,22 @@ internal sealed partial class BidViewerModel(
             return false;
         }
 
-        var unlisted = 0;
+        var (unlisted, files) = (0, new List<ViewerFile>());
         foreach (var part in _bid.Parts)
         {
             unlisted += await fileReader.CountUnlisted(part, Aborted);
+            var masks = await fileReader.MasksOf(part, Aborted);
             foreach (var paper in await fileReader.List(part, Aborted))
             {
-                _locations.TryAdd(ViewerFile.IdOf(part.Content, paper.Number), new BidFileLocation(part, paper));
+                var (id, place) = (ViewerFile.IdOf(part.Content, paper.Number), new BidFileLocation(part, paper));
+                if (_locations.TryAdd(id, place))
+                {
+                    files.Add(Describe(id, place).WithMasks([.. masks[paper.Number]], texts));
+                }
             }
         }
 
-        Files = [.. _locations.Select(one => Describe(one.Key, one.Value))];
+        Files = [.. files];
         Notice = unlisted > 0 ? texts["文件太多，另有 {0} 个没有列出。", unlisted]
             : _role == Role.Supervisor && Terms?.IsBlind == true && _bid.Parts.All(part => part.Part != "technical")
                 ? texts["技术标为暗标，揭晓投标人名称后才能查阅。"] : null;
@@ -252,6 +257,7 @@ internal sealed partial class BidViewerModel(
         var file = new ViewerFile(id, paper.Name, place.IsOpeningList ? "fields" : ViewerFile.FormatOf(paper.Extension), paper.Length)
         {
             Part = part.Part,
+            IsBlind = part.IsBlind == true,
             Label = place.IsOpeningList ? partName : paper.IsWhole ? $"{partName}.{paper.Extension}".TrimEnd('.') : paper.Name,
             Download = mayDownload && !isWithheld ? $"{address}/papers/{paper.Number}?role={_role}" : null,
             DownloadAll = _role == Role.Supervisor ? $"/api/documents/{part.Content}"

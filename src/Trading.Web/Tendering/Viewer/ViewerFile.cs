@@ -29,6 +29,13 @@ internal sealed record ViewerFile(string Id, string Name, string? Format, [prope
     /// <summary>Why the file cannot be shown.</summary>
     public string? Refusal { get; init; }
 
+    /// <summary>Whether readers get an anonymized copy. A download is the same copy, so it is no way round a failure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsBlind { get; init; }
+
+    /// <summary>Says what the committee has masked in this file; null if nothing.</summary>
+    public string? MaskNote { get; init; }
+
     public static string IdOf(Digest content, int number) => $"{content}-{number}";
 
     public static string? FormatOf(string extension) => extension switch
@@ -40,6 +47,23 @@ internal sealed record ViewerFile(string Id, string Name, string? Format, [prope
         "txt" or "md" or "csv" => "text",
         _ => null,
     };
+
+    /// <param name="pages">The masked pages. Null stands for the whole file, which then has no download either.</param>
+    public ViewerFile WithMasks(int?[] pages, PageLocalizer texts)
+    {
+        if (pages.Length == 0)
+        {
+            return this;
+        }
+
+        if (pages.Contains(null))
+        {
+            return this with { Download = null, MaskNote = texts["这份文件可能暴露投标人身份，已被遮盖。"] };
+        }
+
+        var numbers = string.Join(texts.IsEnglish ? ", " : "、", pages.Order());
+        return this with { MaskNote = texts["第 {0} 页可能暴露投标人身份，已被遮盖，显示为空框。", numbers] };
+    }
 
     /// <summary>
     /// Returns this entry with <c>Refusal</c> set to an explanation if the viewer does not support the file's format or

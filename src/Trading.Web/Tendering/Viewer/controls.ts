@@ -60,7 +60,7 @@ export class Controls {
     this.downloads.replaceChildren(
       ...link('download', file.download, say('下载', 'Download')),
       ...link('download-all', file.downloadAll, say('全部下载', 'Download all')));
-    this.note.replaceChildren();
+    this.note.replaceChildren(...file.maskNote ? [make('b', {}, file.maskNote), ' '] : []);
     this.seals.replaceChildren();
     this.bookmarks.replaceChildren();
     this.showSide(...this.bookmarks.isConnected ? [this.bookmarks] : []);

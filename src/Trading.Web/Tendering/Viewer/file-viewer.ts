@@ -160,7 +160,7 @@ export class FileViewer {
         shown.source, { format: shown.format, hasContextMenu: file.download !== null }, { element, title: file.label, moved: changed, failed: fail });
       signal.throwIfAborted();
       const warning = (shown.warning ?? '') + (view.warning ?? '');
-      this.controls.note.replaceChildren(warning ? make('strong', { role: 'alert' }, warning) : '', shown.note, view.note);
+      this.controls.note.append(warning ? make('strong', { role: 'alert' }, warning) : '', shown.note, view.note);
       if (file.part !== null) {
         void this.showConfirmation(source);
         if (file.format === 'pdf' || file.format === 'ofd') {
@@ -185,8 +185,9 @@ export class FileViewer {
   }
 
   private showFailure(file: ViewerFile, element: HTMLElement, failure: unknown): void {
-    const advice = file.download === null ? say('评委如需查看原件，请向监督人员提出。', 'Members who need the original ask the supervisor.')
-      : say('也可以下载后查阅。', 'You can also download the file.');
+    const hasOriginal = file.download !== null && file.isBlind !== true;
+    const advice = hasOriginal ? say('也可以下载后查阅。', 'You can also download the file.')
+      : say('评委如需查看原件，请向监督人员提出。', 'Members who need the original ask the supervisor.');
     const retry = button(say('重试', 'Try again'), () => {
       this.file = undefined;
       return this.go({ file: file.id });

@@ -15,6 +15,8 @@ export interface ViewerFile {
   readonly download: string | null;
   readonly downloadAll: string | null;
   readonly refusal: string | null;
+  readonly isBlind?: boolean;
+  readonly maskNote?: string | null;
 }
 
 export type Query = Readonly<Record<string, string>>;

@@ -82,6 +82,7 @@ public sealed class ScanViewerTests
         page = await browser.NewPageAsync(new() { ExtraHTTPHeaders = [new("Cookie", member.Cookie)] });
         await page.GotoAsync($"{host.Url}{viewer}");
         await page.Locator("#scans").AssertContainsText("2 页扫描件中有 1 页未能识别");
+        await page.Locator("#note").AssertContainsText("第 2 页可能暴露投标人身份，已被遮盖");
         await Assert.AllAsync(addresses, async address =>
             Assert.Equal("[]", await member.Http.GetStringAsync(address)));
         Assert.True(HasInkInside(certificate));
