@@ -117,8 +117,12 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
         ReportRefusals();
         Compare("offer", await offers, offersAlone);
         Compare("decryption", (await openings).SelectMany(all => all, (_, one) => one.Milliseconds), decryptionsAlone.Select(one => one.Milliseconds));
-        var recognized = _committees.Select(one => SimulatedBidReader.CountRecognized(one.Members[0], one.Lot));
-        report.Add("read by OCR", "pages", (await Task.WhenAll(recognized)).Sum());
+        if (hasOcr)
+        {
+            var recognized = _committees.Select(one => SimulatedBidReader.CountRecognized(one.Members[0], one.Lot));
+            report.Add("read by OCR", "pages", (await Task.WhenAll(recognized)).Sum());
+        }
+
         await SimulatedPage.Close(pages);
         await (checksPages ? CheckPages(auction, buyers[0]) : Task.CompletedTask);
     }
@@ -168,11 +172,17 @@ internal sealed class PeakMorningBenchmark(BenchmarkContext bench, BenchmarkDepl
         }
 
         using var text = ScanSamples.Page(625, 800, Enumerable.Repeat("投标人应当按照招标文件的要求编制投标文件，并对实质性要求作出响应。", 25));
-        var (package, readable) = (ScannedPackage.Of(_pages, picture: null), ScannedPackage.Of(_pages, text.Bytes));
+        var (package, picture, seed) = (ScannedPackage.Of(_pages), text.Bytes, 0);
         await baseline.Submit();
-        foreach (var lot in _lots.Concat(_committees.Select(one => one.Lot)))
+        foreach (var lot in _lots)
         {
-            await lot.Submit(_lots.Contains(lot) ? package : readable);
+            await lot.Submit(package);
+        }
+
+        // Equal packages would be one stored document, which OCR reads once for all bids.
+        foreach (var (lot, _) in _committees)
+        {
+            await lot.SubmitEach(() => ScannedPackage.Of(_pages, picture, Interlocked.Increment(ref seed)));
         }
 
         site.Clock.JumpTo(BenchmarkCentre.Days.Deadline.AddSeconds(1));

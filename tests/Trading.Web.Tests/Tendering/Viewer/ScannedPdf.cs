@@ -7,7 +7,10 @@ namespace Trading.Web.Tests.Tendering.Viewer;
 internal static class ScannedPdf
 {
     /// <summary>Writes a PDF in which each page is an image of 500,000 random, incompressible bytes.</summary>
-    /// <param name="picture">625 by 800 grey pixels to show on every page instead.</param>
+    /// <param name="picture">
+    /// 625 by 800 grey pixels to show on every page instead. The last row stays random, because OCR reads a repeated
+    /// picture only once.
+    /// </param>
     public static void Write(Stream output, int pages, byte[]? picture = null, int seed = 1)
     {
         var (offsets, position, pixels, random) = (new List<long>(), 0L, new byte[500_000], new Random(seed));
@@ -34,8 +37,9 @@ internal static class ScannedPdf
         for (var i = 0; i < pages; i++)
         {
             random.NextBytes(pixels);
+            picture?.AsSpan(..^625).CopyTo(pixels);
             Add($"/Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 3 0 R/Resources<</XObject<</Scan {5 + (2 * i)} 0 R>>>>");
-            Add("/Type/XObject/Subtype/Image/Width 625/Height 800/ColorSpace/DeviceGray/BitsPerComponent 8", picture ?? pixels);
+            Add("/Type/XObject/Subtype/Image/Width 625/Height 800/ColorSpace/DeviceGray/BitsPerComponent 8", pixels);
         }
 
         var table = string.Concat(offsets.Select(offset => string.Create(CultureInfo.InvariantCulture, $"{offset:D10} 00000 n \n")));
