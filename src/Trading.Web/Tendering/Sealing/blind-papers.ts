@@ -1,5 +1,6 @@
 // 暗标: what a bidder looks for in its own papers before it seals them, on its own machine. Files that no member could open are named, and so are those in
 // which its names, number or people stand: in the text, in headers, comments and deleted text, and in pictures' data.
+import { withoutRadicals } from '../../Client/pages/radicals';
 import { say } from '../../Client/pages/say';
 import { entriesOf, isLitter, unpack } from './zip-entries';
 
@@ -97,5 +98,5 @@ function decoded(bytes: Uint8Array<ArrayBuffer>): readonly string[] {
 }
 
 function plain(text: string): string {
-  return text.normalize('NFKC').replaceAll(/\s/g, '');
+  return withoutRadicals(text).normalize('NFKC').replaceAll(/\s/g, '');
 }

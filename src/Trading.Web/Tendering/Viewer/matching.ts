@@ -1,8 +1,10 @@
-// Finds words regardless of case, character width, spaces and the way a file splits its text into runs.
+// Finds words regardless of case, character width, radicals, spaces and the way a file splits its text into runs.
+import { withoutRadicals } from '../../Client/pages/radicals';
 import { make } from './elements';
 
 export function normalize(text: string): string {
-  return text.replace(/[^\u4e00-\u9fff\da-z]/gu, (letter) => letter.normalize('NFKC').toLowerCase()).replace(/\s/g, '');
+  return withoutRadicals(text)
+    .replace(/[^\u4e00-\u9fff\da-z]/gu, (letter) => letter.normalize('NFKC').toLowerCase()).replace(/\s/g, '');
 }
 
 /** Returns where the words start. Both arguments are normalized. */

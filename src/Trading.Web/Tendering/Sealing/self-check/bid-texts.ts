@@ -1,4 +1,5 @@
 // Reads the text of a bid's files on the bidder's machine, page by page.
+import { withoutRadicals } from '../../../Client/pages/radicals';
 import type { PdfReader } from '../blind-papers';
 import { hasSeal } from '../forms/seal-search';
 import { entriesOf, isLitter, unpack, type Entry } from '../zip-entries';
@@ -77,7 +78,7 @@ export class BidTexts {
 }
 
 export function plain(text: string): string {
-  return text.normalize('NFKC').replaceAll(/\s/g, '');
+  return withoutRadicals(text).normalize('NFKC').replaceAll(/\s/g, '');
 }
 
 function unread(part: string, path: string): BidText {
