@@ -9,7 +9,7 @@ import { openSandboxedView } from './sandbox/sandboxed-view';
 import { Scans } from './scans';
 import { showSeals } from './seals';
 import { Search } from './search';
-import { describe, serverSource, type Source, type ViewerFile } from './source';
+import { describe, passwordProtected, serverSource, type Source, type ViewerFile } from './source';
 import type { View } from './view';
 import { beijingTime } from './watermark';
 
@@ -185,9 +185,8 @@ export class FileViewer {
   }
 
   private showFailure(file: ViewerFile, element: HTMLElement, failure: unknown): void {
-    const hasOriginal = file.download !== null && file.isBlind !== true;
-    const advice = hasOriginal ? say('也可以下载后查阅。', 'You can also download the file.')
-      : say('评委如需查看原件，请向监督人员提出。', 'Members who need the original ask the supervisor.');
+    const cause = describe(failure);
+    const needsPassword = cause === passwordProtected().message;
     const retry = button(say('重试', 'Try again'), () => {
       this.file = undefined;
       return this.go({ file: file.id });
@@ -195,7 +194,8 @@ export class FileViewer {
     this.root.dataset['state'] = 'failed';
     element.dataset['opened'] = '';
     element.replaceChildren(make('div', { class: 'failure', role: 'alert' },
-      make('p', {}, describe(failure)), make('p', {}, advice), file.refusal === null ? retry : ''));
+      make('p', {}, cause), make('p', {}, adviceFor(file, needsPassword)),
+      file.refusal === null && !needsPassword ? retry : ''));
   }
 
   private async listBookmarks(view: View): Promise<void> {
@@ -216,4 +216,19 @@ export class FileViewer {
         beijingTime(Date.parse(found.confirmedAt)), found.until === null ? '' : say(' · 有效至 ', ' · valid until ') + found.until), ' ');
     }
   }
+}
+
+/** What a reader can do about a file that cannot be shown. */
+function adviceFor({ part, download, isBlind }: ViewerFile, needsPassword: boolean): string {
+  const isBid = part !== null;
+  if (needsPassword) {
+    return isBid
+      ? say('原件同样需要密码，请由评标委员会决定如何处理。', 'The original needs the password too. The committee decides how to treat it.')
+      : say('原件同样需要密码，请联系招标人。', 'The original needs the password too. Ask the tenderee.');
+  }
+
+  const offersOriginal = download !== null && isBlind !== true;
+  return offersOriginal
+    ? say('也可以下载后查阅。', 'You can also download the file.')
+    : say('评委如需查看原件，请向监督人员提出。', 'Members who need the original ask the supervisor.');
 }

@@ -76,6 +76,10 @@ export function unreachable(): never {
   throw new Sentence('没有从服务器读到文件，请检查网络后重试。', 'The file could not be fetched. Check the connection and try again.');
 }
 
+export function passwordProtected(): Sentence {
+  return new Sentence('这份 PDF 设有打开密码，无法显示。', 'This PDF is password-protected and cannot be shown.');
+}
+
 export function describe(failure: unknown): string {
   // Only an error's name crosses the frame's boundary.
   return failure instanceof Error && failure.name === 'Sentence' ? failure.message : say(

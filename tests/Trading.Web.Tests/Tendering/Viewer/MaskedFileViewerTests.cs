@@ -38,6 +38,12 @@ public sealed class MaskedFileViewerTests
         await page.GotoAsync($"{viewer}?file={handle}-0");
         await page.Locator("#note").AssertContainsText("第 2、3 页可能暴露投标人身份，已被遮盖");
         await page.Locator("#download").AssertCount(1);
+        if (ScreenshotOutput.Folder is { } folder)
+        {
+            await page.SetViewportSizeAsync(360, 768);
+            await page.Sandbox().Locator("[data-page='2'] canvas").WaitForAsync();
+            await page.ScreenshotAsync(new() { Path = Path.Combine(folder, "viewer-masked-360.png") });
+        }
 
         await page.SelectOptionAsync("#file", $"{handle}-1");
         await page.Locator("#note").AssertContainsText("这份文件可能暴露投标人身份，已被遮盖");

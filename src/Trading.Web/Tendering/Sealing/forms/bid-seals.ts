@@ -15,7 +15,9 @@ import { drawSeal } from './seal-picture';
 const forms_folder = '标准表格';
 
 const reasons: Readonly<Record<Skipped['reason'], string>> = {
-  encrypted: say('设有密码或权限保护', 'password-protected'),
+  encrypted: say(
+    '设有密码或权限保护；评委打不开设有打开密码的文件，请先取消密码',
+    'password-protected; remove any password for opening it, or the committee cannot read it'),
   locked: say('再盖章会影响原有签章', 'another seal would invalidate the existing one'),
   unreadable: say('已损坏或格式特殊，请另存为新的 PDF', 'damaged or unusual; save it as a new PDF'),
   'no-such-page': say('没有所填的页码', 'it has no page of that number'),

@@ -1,10 +1,9 @@
 // Draws PDF pages with pdf.js. Forms and seals are only painted: no links, attachments or scripts are loaded.
 import { unzipSync } from 'fflate';
 import { getDocument, PDFWorker, type PDFDocumentProxy, type PDFPageProxy, Util } from 'pdfjs-dist/legacy/build/pdf.mjs';
-import { Sentence } from '../../../Client/pages/say';
 import { make } from '../elements';
 import type { Asset } from '../sandbox/protocol';
-import type { Source } from '../source';
+import { passwordProtected, type Source } from '../source';
 import type { Bookmark, PagedDocument } from '../view';
 import { PdfRanges } from './pdf-ranges';
 import { textLayer, type TextRun } from './text-layer';
@@ -29,8 +28,7 @@ export async function openPdf(source: Source, context: PdfContext): Promise<Page
     BinaryDataFactory: bundledData(context),
   });
   const pdf = await task.promise.catch((failure: unknown) => {
-    throw (failure as Error).name === 'PasswordException'
-      ? new Sentence('这份 PDF 设有打开密码，无法显示。', 'This PDF is password-protected and cannot be shown.') : failure;
+    throw (failure as Error).name === 'PasswordException' ? passwordProtected() : failure;
   });
   return {
     pages: pdf.numPages,
