@@ -483,6 +483,9 @@ internal static class ReaderSwitches
         /// <summary>One step reads a file's text, pictures and digest, and a failure leaves all three unread.</summary>
         public bool ReadsEachFileOnce => edition >= ReaderEdition.Sixth;
 
+        /// <summary>A document that cannot be opened is reported even if it is outside the technical bid.</summary>
+        public bool ReportsDamagedDocuments => edition >= ReaderEdition.Sixth;
+
         /// <summary>The bid letter's price is compared with the opening list.</summary>
         public bool ComparesBidLetter => edition >= ReaderEdition.Fifth;
 

@@ -154,9 +154,10 @@ public sealed class KeptReadingTests
         var package = await BidPartFiles.Open("all", Part, zip, ClearingPack.Works2026.Reader, readers.For(null), default);
         var technical = await TechnicalBidText.ReadAsync(package, default);
         var pictures = await BidImageReader.ReadAsync(package, default);
-        var documents = await ComparedDocumentReader.ReadAsync(package, technical.Readings, default);
+        var (documents, damaged) = await ComparedDocumentReader.ReadAsync(package, technical.Readings, default);
         await package.Keep(default);
-        return FieldCodec.Encode((technical.Text, technical.Unread, pictures, documents.ToArray(), package.Reader.Unread.ToArray()));
+        return FieldCodec.Encode(
+            (technical.Text, technical.Unread, pictures, documents.ToArray(), damaged.Concat(package.Reader.Unread).ToArray()));
     }
 
     /// <summary>One stored bid and its kept reading.</summary>

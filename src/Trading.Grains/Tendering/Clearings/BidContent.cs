@@ -46,11 +46,15 @@ internal sealed record BidContent(
             pictures.AddRange(await BidImageReader.ReadAsync(source, cancellation));
         }
 
-        List<ComparedDocument> documents = !pack.Reader.ComparesEachDocument ? [new("", null, technical.Text ?? "")] :
-        [
-            .. await ComparedDocumentReader.ReadAsync(technicalFiles, technical.Readings, cancellation),
-            .. separate is null ? [] : await ComparedDocumentReader.ReadAsync(package, [], cancellation),
-        ];
+        var (documents, damaged) = pack.Reader.ComparesEachDocument
+            ? await ComparedDocumentReader.ReadAsync(technicalFiles, technical.Readings, cancellation)
+            : ([new("", null, technical.Text ?? "")], []);
+        if (pack.Reader.ComparesEachDocument && separate is not null)
+        {
+            var others = await ComparedDocumentReader.ReadAsync(package, [], cancellation);
+            documents.AddRange(others.Documents);
+            damaged.AddRange(others.Damaged);
+        }
 
         await package.Keep(cancellation);
         await (separate is null ? Task.CompletedTask : technicalFiles.Keep(cancellation));
@@ -60,7 +64,7 @@ internal sealed record BidContent(
         PackageFact[] device = package.Index?.Device is { } id ? [new(FactKind.Browser, PersonalDataMasker.MaskPrefix + id)] : [];
         return new BidContent(name, bill, [.. documents], [.. authoringFacts ?? [], .. device, .. technical.Facts, .. pictures],
         [
-            .. technical.Unread.Concat(TechnicalBidText.TruncateUnread([.. reader.Unread.DistinctBy(file => file.File)]))
+            .. technical.Unread.Concat(TechnicalBidText.TruncateUnread([.. reader.Unread.DistinctBy(file => file.File), .. damaged]))
                 .Select(file => lot.Terms.IsBlind == true ? file.Anonymise() : file with { Bidder = verdict.Bidder.Value }),
         ]);
 

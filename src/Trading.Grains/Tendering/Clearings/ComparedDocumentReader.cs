@@ -20,14 +20,18 @@ internal static class ComparedDocumentReader
 
     /// <summary>Reads the digests and texts of a bid part's files for comparison with other bids.</summary>
     /// <param name="technical">The part's files that were already read as the technical bid.</param>
-    public static async Task<List<ComparedDocument>> ReadAsync(
+    /// <returns>
+    /// The documents, and the files outside the technical bid that could not be opened. Scans are not among those,
+    /// because every honest bid has scanned certificates.
+    /// </returns>
+    public static async Task<(List<ComparedDocument> Documents, List<UnreadFile> Damaged)> ReadAsync(
         BidPartFiles package, OrderedDictionary<PackageEntry, PaperReading> technical, CancellationToken cancellation)
     {
         var failed = package.Reader.Unread.Select(file => file.File).ToHashSet();
         var matched = package.ReadableFiles(name => package.Index is { IsPaper: false } && IsDocument(name))
             .Where(file => file.Length >= ComparedDocument.MinimumBytes && !failed.Contains(file.Path))
             .OrderByDescending(file => file.Length).Take(MaximumFiles).ToList();
-        var (documents, length) = (new List<ComparedDocument>(), 0);
+        var (documents, damaged, length) = (new List<ComparedDocument>(), new List<UnreadFile>(), 0);
         foreach (var file in technical.Keys.Union(matched))
         {
             var digest = matched.Contains(file)
@@ -37,6 +41,10 @@ internal static class ComparedDocumentReader
             {
                 reading = await TechnicalBidText.Extract(package, file, cancellation);
                 length += reading.Content?.Text.Length ?? 0;
+                if (reading.Reason == UnreadReason.Damaged && package.Edition.ReportsDamagedDocuments)
+                {
+                    damaged.Add(TechnicalBidText.ToUnreadFile(file.Path, UnreadReason.Damaged));
+                }
             }
 
             if (digest is not null || reading?.Content is not null)
@@ -45,7 +53,7 @@ internal static class ComparedDocumentReader
             }
         }
 
-        return documents;
+        return (documents, damaged);
     }
 
     /// <summary>
