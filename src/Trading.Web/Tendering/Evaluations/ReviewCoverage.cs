@@ -1,4 +1,3 @@
-using Trading.Grains.Alerts;
 using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
@@ -31,7 +30,8 @@ internal sealed class ReviewCoverage(CommitteeModel page)
         ReviewCheckKinds.Credit => WithCreditRecord(page.Credit),
         ReviewCheckKinds.Bill or ReviewCheckKinds.Correction when page.Room.HasCheckedBills == true =>
             CheckedWithout(SkippedBidCheckAlerts.IsUncheckedBill),
-        ReviewCheckKinds.Collusion when page.Room.HasComparedBids == true => CheckedWithout(ReviewFacts.IsAboutFiles),
+        ReviewCheckKinds.Collusion when page.Room.HasComparedBids == true =>
+            CheckedWithout(gap => ReviewFacts.IsAboutFiles(gap) || SkippedBidCheckAlerts.IsUncheckedBill(gap)),
 
         // The opening verifies the signatures on each consortium's agreement.
         ReviewCheckKinds.Consortium => (page.Lot.Opening?.Rows ?? []).Select(bid => bid.Bidder),
@@ -57,8 +57,9 @@ internal sealed class ReviewCoverage(CommitteeModel page)
             return [];
         }
 
-        var gaps = page.Room.Findings.Where(one => one.Kind == AlertKind.Unchecked && isGap(one.Finding));
-        return AllBidders.Except(gaps.SelectMany(one => one.Finding.Bidders)).Except(page.BiddersWithUnreadFiles);
+        var gaps = ReviewFacts.GapsIn(page.Room).Where(isGap).ToList();
+        return gaps.Exists(ReviewFacts.HidesOwner) ? []
+            : AllBidders.Except(gaps.SelectMany(gap => gap.Bidders)).Except(page.BiddersWithUnreadFiles);
     }
 
     /// <summary>A claimed deduction rests on a declaration, which only a person can read.</summary>

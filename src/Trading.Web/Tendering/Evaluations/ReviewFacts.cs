@@ -34,7 +34,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
             .Concat(Unchecked(SkippedBidCheckAlerts.IsUncheckedBill)).Append(UnreadFiles()),
         ReviewCheckKinds.Credit => Credit(page.Credit, page.Room.Matrix!, page, texts),
         ReviewCheckKinds.Bill => Findings(AlertKind.Finding).Concat(Unchecked(one => !IsAboutFiles(one))).Append(UnreadFiles()),
-        ReviewCheckKinds.Collusion => Collusion().Concat(Unchecked(IsAboutFiles)),
+        ReviewCheckKinds.Collusion => Collusion().Concat(Unchecked(IsAboutFiles)).Append(UncomparedPrices()),
         ReviewCheckKinds.Consortium => Consortia(),
         ReviewCheckKinds.Declaration => Claims(row.Id),
         _ => [],
@@ -54,6 +54,13 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     }
 
     public static bool IsAboutFiles(EvaluationFinding gap) => gap.Id.Split(' ') is [_, "files" or "unread", ..];
+
+    /// <summary>Whether the unread files are from a blind lot, where they may belong to any bid.</summary>
+    public static bool HidesOwner(EvaluationFinding gap) => gap.Bidders.IsEmpty && gap.Id.Split(' ') is [_, "files", ..];
+
+    /// <summary>Returns the alerts about what bid checking could not examine.</summary>
+    public static IEnumerable<EvaluationFinding> GapsIn(EvaluationView room) =>
+        room.Findings.Where(one => one.Kind == AlertKind.Unchecked).Select(one => one.Finding);
 
     private IEnumerable<ReviewFact> PendingBidCheck(ReviewRow row) =>
         page.Room.AwaitsClearing
@@ -125,10 +132,16 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         select new ReviewFact(finding.Bidders, BidCheckFindings.TextOf(finding, texts.IsEnglish), IsFlagged: true);
 
     private IEnumerable<ReviewFact> Unchecked(Func<EvaluationFinding, bool> isRelevant) =>
-        from alert in page.Room.Findings
-        let gap = alert.Finding
-        where alert.Kind == AlertKind.Unchecked && isRelevant(gap)
-        select new ReviewFact(gap.Bidders, $"{texts["未能检查"]} · {(texts.IsEnglish ? gap.English : gap.Chinese)}", SkippedBidCheckAlerts.IsUncheckedBill(gap));
+        from gap in GapsIn(page.Room).Where(isRelevant)
+        let text = $"{texts["未能检查"]} · {(texts.IsEnglish ? gap.English : gap.Chinese)}"
+        select HidesOwner(gap)
+            ? new ReviewFact(page.Room.Matrix!.Bidders, $"{text} {texts["本标段实行暗标评审，这些文件可能属于任何一家。"]}")
+            : new ReviewFact(gap.Bidders, text, SkippedBidCheckAlerts.IsUncheckedBill(gap));
+
+    /// <summary>The bill's own rows carry the flag, so that a member gives the reason for one gap only there.</summary>
+    private ReviewFact UncomparedPrices() => new(
+        [.. GapsIn(page.Room).Where(SkippedBidCheckAlerts.IsUncheckedBill).SelectMany(gap => gap.Bidders).Distinct()],
+        $"{texts["未能检查"]} · {texts["清单没有全部检查，单价可能没有参加雷同比对。"]}");
 
     /// <summary>
     /// Flags the bids that contain files that no automatic check could read. A committee member can pass all bids on a

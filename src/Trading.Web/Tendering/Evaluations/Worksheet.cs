@@ -91,6 +91,8 @@ internal sealed record Worksheet(
         [
             row.Checks.Contains(ReviewCheckKinds.Deposit) && page.Terms!.Bond.Fen > 0 ? texts["应缴 {0} 元", page.Terms.Bond] : null,
             row.Checks.Contains(ReviewCheckKinds.Ceiling) && page.Ceiling.Fen > 0 ? texts["最高限价 {0} 元", page.Ceiling] : null,
+            row.Checks.Contains(ReviewCheckKinds.Collusion)
+                ? texts["系统只比对各投标之间的雷同，不核查作假和行贿。因缺少资料而未执行的比对，见清标报告。"] : null,
             ReviewCriteria.IsDeduction(row) ? texts["不通过的，不予价格扣除，投标仍然有效。"] : null,
         ]);
 }

@@ -22,7 +22,7 @@ public sealed class UnusualPdfViewerTests
         var scenario = new TenderApiScenario(host);
         await scenario.Publish();
         host.Clock.Advance(TimeSpan.FromHours(2));
-        var (bidders, files) = (new List<TestUser>(), ViewerSamples.Zip(("方案.pdf", printed), ("证书.pdf", WithPassword())));
+        var (bidders, files) = (new List<TestUser>(), ViewerSamples.Zip(("方案.pdf", printed), ("证书.pdf", ViewerSamples.PdfWithPassword())));
         for (var number = 1; number <= 3; number++)
         {
             bidders.Add(await scenario.NewBidder(number));
@@ -43,15 +43,5 @@ public sealed class UnusualPdfViewerTests
         await page.SelectOptionAsync("#file", new SelectOptionValue { Label = "证书.pdf" });
         await page.Locator(".failure").AssertContainsText("原件同样需要密码，请由评标委员会决定");
         await page.Locator(".failure button").AssertCount(0);
-    }
-
-    private static byte[] WithPassword()
-    {
-        using var output = new MemoryStream();
-        using var pdf = new PdfSharp.Pdf.PdfDocument();
-        pdf.AddPage();
-        pdf.SecuritySettings.UserPassword = "test";
-        pdf.Save(output);
-        return output.ToArray();
     }
 }

@@ -135,6 +135,16 @@ internal static class ViewerSamples
             ("Value.dat", seal.Encode()));
     }
 
+    public static byte[] PdfWithPassword()
+    {
+        using var output = new MemoryStream();
+        using var pdf = new PdfSharp.Pdf.PdfDocument();
+        pdf.AddPage();
+        pdf.SecuritySettings.UserPassword = "test";
+        pdf.Save(output);
+        return output.ToArray();
+    }
+
     public static byte[] Zip(params IEnumerable<(string Name, byte[] Content)> files)
     {
         using var stream = new MemoryStream();

@@ -1,0 +1,108 @@
+using System.Text.Json.Nodes;
+using Trading.Demo;
+using Trading.Grains.Shell;
+using Trading.Web.Tests.Onsite.Assist;
+using Trading.Web.Tests.Support;
+using Trading.Web.Tests.Tendering.Viewer;
+
+namespace Trading.Web.Tests.Tendering.Journeys;
+
+[Trait(TestTier.Name, TestTier.Extended)]
+public sealed class CollusionRowTests
+{
+    private static readonly string Lot = $"tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}";
+
+    [Fact]
+    public async Task The_row_passes_neither_an_unread_bill_nor_a_locked_document_outside_the_technical_bid()
+    {
+        await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
+        var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
+        var (bidders, member) = await RunToReview(host, scenario, number => number switch
+        {
+            1 => Package(79, ("证书.pdf", ViewerSamples.PdfWithPassword())),
+            2 => Package(80) with { Papers = ViewerSamples.Zip(("施工组织设计.txt", "分段施工。"u8.ToArray()), ("已标价工程量清单.xlsx", [1])) },
+            _ => Package(83, ("扫描件.pdf", ChinesePdf.Of(["", ""]))),
+        });
+        using var session = member;
+
+        var row = await Row.Read(member);
+
+        Assert.Equal([bidders[2]], row.Checked);
+        Assert.Equal([bidders[0]], row.BiddersWith("设有密码"));
+        Assert.Equal([bidders[1]], row.BiddersWith("单价可能没有参加雷同比对"));
+        Assert.Empty(row.Json["flags"]!.AsArray());
+        Assert.Contains("不核查作假和行贿", (string?)row.Json["notes"]![0], StringComparison.Ordinal);
+        var listed = (await member.Read($"{Lot}/clearing")).QuerySelector(".unread-files")!.TextContent;
+        Assert.Contains("证书.pdf", listed, StringComparison.Ordinal);
+        Assert.DoesNotContain("扫描件.pdf", listed, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, 3)]
+    [InlineData(true, 0)]
+    public async Task An_unread_file_of_a_blind_lot_holds_back_every_bid(bool isLocked, int passed)
+    {
+        await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
+        var sealedPlans = 0;
+        var scenario = new TenderApiScenario(host)
+        {
+            Bill = DemoBill.Published(),
+            IsBlind = true,
+            Technical = _ => ++sealedPlans == 1 && isLocked
+                ? ViewerSamples.Zip(("施工组织设计.pdf", ViewerSamples.PdfWithPassword()))
+                : BidPackage.Technical($"Method statement {sealedPlans}"),
+        };
+        var (_, member) = await RunToReview(host, scenario, number => Package(number == 3 ? 83 : 78 + number));
+        using var session = member;
+
+        var row = await Row.Read(member);
+
+        Assert.Equal(passed, row.Checked.Count());
+        Assert.Equal(3 - passed, row.BiddersWith("可能属于任何一家").Count());
+    }
+
+    private static BidPackage Package(int percent, params (string Name, byte[] Content)[] others)
+    {
+        var bill = DemoBill.Priced(percent, item => DemoBillErrors.Of(0, item));
+        return new(
+            (long)(bill.Cover.Total.Value!.Value * 100),
+            ViewerSamples.Zip([("已标价工程量清单.xlsx", DemoBill.Workbook(bill)), ("施工组织设计.txt", "分段施工。"u8.ToArray()), .. others]));
+    }
+
+    private static async Task<(List<PartyId> Bidders, BrowserLikeHttpClient Member)> RunToReview(
+        CentreHost host, TenderApiScenario scenario, Func<int, BidPackage> packageOf)
+    {
+        await scenario.Publish();
+        host.Clock.Advance(TimeSpan.FromHours(2));
+        var bidders = new List<TestUser>();
+        for (var number = 1; number <= 3; number++)
+        {
+            bidders.Add(await scenario.NewBidder(number));
+            await (await scenario.Seal(bidders[^1], packageOf(number))).Submit();
+        }
+
+        await scenario.Open(bidders);
+        var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
+        await Eventually.WaitFor("bid checking", async () =>
+            await committee[1].Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot) is { AwaitsClearing: false } room ? room : null);
+        return (bidders.ConvertAll(bidder => bidder.Party), await BrowserLikeHttpClient.Of(host, committee[1]));
+    }
+
+    /// <summary>The collusion row, as the room's script receives it.</summary>
+    private sealed record Row(JsonNode Json, string[] Bidders)
+    {
+        public IEnumerable<PartyId> Checked => At(Json["checked"]!);
+
+        public static async Task<Row> Read(BrowserLikeHttpClient member)
+        {
+            var page = await member.Read($"{Lot}/evaluation");
+            var sheet = JsonNode.Parse(page.QuerySelector("[data-worksheet]")!.GetAttribute("data-worksheet")!)!;
+            return new(sheet["rows"]!.AsArray().Single(row => (string?)row!["id"] == "law.unlawful")!, ((string)sheet["bidders"]!).Split(' '));
+        }
+
+        public IEnumerable<PartyId> BiddersWith(string words) => Json["facts"]!.AsArray()
+            .Where(fact => ((string)fact!["text"]!).Contains(words, StringComparison.Ordinal)).SelectMany(fact => At(fact!["bids"]!));
+
+        private IEnumerable<PartyId> At(JsonNode places) => places.AsArray().Select(place => new PartyId(Bidders[(int)place!]));
+    }
+}
