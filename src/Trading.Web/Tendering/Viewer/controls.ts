@@ -52,6 +52,10 @@ export class Controls {
     this.outline.setAttribute('aria-expanded', String(this.bookmarks.isConnected));
   }
 
+  public removeDownload(): void {
+    this.downloads.querySelector('#download')?.remove();
+  }
+
   /** Clears the previous file, and returns the element for the new one. */
   public showFile(file: ViewerFile): HTMLElement {
     const link = (id: string, href: string | null, label: string): Node[] =>

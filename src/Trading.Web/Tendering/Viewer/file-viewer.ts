@@ -9,7 +9,7 @@ import { openSandboxedView } from './sandbox/sandboxed-view';
 import { Scans } from './scans';
 import { showSeals } from './seals';
 import { Search } from './search';
-import { describe, passwordProtected, serverSource, type Source, type ViewerFile } from './source';
+import { describe, passwordProtected, serverSource, type Source, type ViewerFile, unreadable } from './source';
 import type { View } from './view';
 import { beijingTime } from './watermark';
 
@@ -187,6 +187,14 @@ export class FileViewer {
   private showFailure(file: ViewerFile, element: HTMLElement, failure: unknown): void {
     const cause = describe(failure);
     const needsPassword = cause === passwordProtected().message;
+    // A blind PDF is shown from the copy that a download would get. Other formats can fail later, in their conversion.
+    const hasNoCopy = file.isBlind === true && file.format === 'pdf' && cause === unreadable().message;
+    if (hasNoCopy) {
+      this.controls.removeDownload();
+    }
+
+    const omission = hasNoCopy && file.downloadAll !== null
+      ? make('p', {}, say('“全部下载”也不含这份文件。', '“Download all” omits this file too.')) : '';
     const retry = button(say('重试', 'Try again'), () => {
       this.file = undefined;
       return this.go({ file: file.id });
@@ -194,7 +202,7 @@ export class FileViewer {
     this.root.dataset['state'] = 'failed';
     element.dataset['opened'] = '';
     element.replaceChildren(make('div', { class: 'failure', role: 'alert' },
-      make('p', {}, cause), make('p', {}, adviceFor(file, needsPassword)),
+      make('p', {}, cause), make('p', {}, adviceFor(file, needsPassword)), omission,
       file.refusal === null && !needsPassword ? retry : ''));
   }
 

@@ -57,9 +57,7 @@ export function serverSource(address: string, file: string, signal: AbortSignal,
     }
 
     if (response.status === 422) {
-      throw new Sentence(
-        '这份文件无法显示：它已损坏、设有密码、内容过大，或在暗评中被遮盖。其他文件不受影响。',
-        'This file cannot be shown: it is damaged, password-protected, too large, or covered for blind scoring. Other files are not affected.');
+      throw unreadable();
     }
 
     if (response.status === 503) {
@@ -85,4 +83,10 @@ export function describe(failure: unknown): string {
   return failure instanceof Error && failure.name === 'Sentence' ? failure.message : say(
     '无法显示：文件可能已损坏，或内容与扩展名不符。其他文件不受影响。',
     'Cannot be shown: the file may be damaged, or its content may not match its extension. Other files are not affected.');
+}
+
+export function unreadable(): Sentence {
+  return new Sentence(
+    '这份文件无法显示：它已损坏、设有密码、内容过大，或在暗评中被遮盖。其他文件不受影响。',
+    'This file cannot be shown: it is damaged, password-protected, too large, or covered for blind scoring. Other files are not affected.');
 }

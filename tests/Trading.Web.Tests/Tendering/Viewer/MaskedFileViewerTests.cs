@@ -53,6 +53,8 @@ public sealed class MaskedFileViewerTests
         // A damaged file cannot be anonymized, so its download would fail too.
         await page.GotoAsync($"{viewer}?file={handle}-2");
         await page.Locator(".failure").AssertContainsText(AskSupervisor);
+        await page.Locator(".failure").AssertContainsText("“全部下载”也不含这份文件");
+        await page.Locator("#download").AssertCount(0);
         Assert.Equal("", await page.Locator("#note").TextContentAsync());
 
         Task Mask(TestUser voter, int file, int? number) => voter.Client.Execute(
