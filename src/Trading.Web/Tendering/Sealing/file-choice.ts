@@ -307,7 +307,9 @@ class FileChoice {
     const skipped = look.unchecked.slice(0, mostFound).join('、');
     status.hidden = skipped === '';
     status.textContent = say(
-      `这些文件读不出文字（扫描件、损坏或过大），请自行检查：${skipped}`, `Check these yourself; they are scans, damaged or too large: ${skipped}`);
+      `这些文件读不出文字（扫描件、设有密码、损坏或过大），请自行检查：${skipped}。评委打不开设有密码的文件，请先取消密码。`,
+      `Check these yourself; they are scans, password-protected, damaged or too large: ${skipped}. `
+      + 'Remove any password, or the committee cannot open the file.');
     find(notice, 'ul').replaceChildren(...look.found.slice(0, mostFound).map(({ name, word, places }) => {
       const line = document.createElement('li');
       line.textContent = `${name}：${word}${places.length === 0 ? '' : `（${places.slice(0, 10).join('、')}${places.length > 10 ? '…' : ''}）`}`;

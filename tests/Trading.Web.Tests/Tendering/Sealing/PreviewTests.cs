@@ -29,6 +29,7 @@ public sealed class PreviewTests
             ("设备.docx", ViewerSamples.Word(new Uri(host.Url, "probe"))), ("说明.txt", "分层开挖"u8.ToArray()))));
         await page.Locator("[data-names]").AssertContainsText("方案.pdf：测试投标人1公司（第 2 页）");
         await page.Locator("[data-unchecked]").AssertContainsText("损坏.pdf");
+        await page.Locator("[data-unchecked]").AssertContainsText("请先取消密码");
         await user.AssertNoOverflow("blind-check");
 
         await page.ClickAsync("[data-part=technical] [data-preview]");
