@@ -24,6 +24,8 @@ internal sealed record ReviewFact(ImmutableArray<PartyId> Bidders, string Text, 
 /// </summary>
 internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
 {
+    private string UnreadFileList => $"{page.LotAddress}/clearing?unread=1";
+
     public IEnumerable<ReviewFact> Of(ReviewRow row) => row.Checks.SelectMany(check => check switch
     {
         ReviewCheckKinds.Deposit => Deposits(),
@@ -133,10 +135,11 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
 
     private IEnumerable<ReviewFact> Unchecked(Func<EvaluationFinding, bool> isRelevant) =>
         from gap in GapsIn(page.Room).Where(isRelevant)
-        let text = $"{texts["未能检查"]} · {(texts.IsEnglish ? gap.English : gap.Chinese)}"
+        let text = $"{texts["未能检查"]} · {BidCheckFindings.TextOf(gap, texts.IsEnglish)}"
+        let list = IsAboutFiles(gap) ? UnreadFileList : null
         select HidesOwner(gap)
-            ? new ReviewFact(page.Room.Matrix!.Bidders, $"{text} {texts["本标段实行暗标评审，这些文件可能属于任何一家。"]}")
-            : new ReviewFact(gap.Bidders, text, SkippedBidCheckAlerts.IsUncheckedBill(gap));
+            ? new ReviewFact(page.Room.Matrix!.Bidders, $"{text} {texts["本标段实行暗标评审，这些文件可能属于任何一家。"]}", Evidence: list)
+            : new ReviewFact(gap.Bidders, text, SkippedBidCheckAlerts.IsUncheckedBill(gap), list);
 
     /// <summary>The bill's own rows carry the flag, so that a member gives the reason for one gap only there.</summary>
     private ReviewFact UncomparedPrices() => new(
@@ -148,7 +151,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     /// criterion in one action, and that action skips the flagged bids.
     /// </summary>
     private ReviewFact UnreadFiles() => new(
-        page.BiddersWithUnreadFiles, texts["有文件超出解析限额，请人工查看；这不是否决投标的理由"], true, $"{page.LotAddress}/clearing?unread=1");
+        page.BiddersWithUnreadFiles, texts["有文件超出解析限额，请人工查看；这不是否决投标的理由"], true, UnreadFileList);
 
     /// <summary>
     /// Returns the statutory signs of collusion, then the similarity findings that are not already among them.

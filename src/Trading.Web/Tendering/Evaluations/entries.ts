@@ -25,7 +25,8 @@ export function entries(sheet: Worksheet, panes: Panes | null, open: OpenCell): 
 
 function rowAction(row: Row, cells: number, bids: number): string {
   if (cells === 0 && row.checked.length < bids) {
-    return say('系统未核验，请逐家判定', 'Not checked: decide each bid');
+    return row.checked.length === 0 ? say('系统未核验，请逐家判定', 'Not checked: decide each bid')
+      : say('其余的未经核验，请逐家判定', 'The rest are not checked: decide each');
   }
 
   return cells === 0 ? say('无提示的均已评', 'No unflagged cells left') : say(`系统已核验的 ${cells} 家均通过`, `Pass the ${cells} checked`);

@@ -32,7 +32,8 @@ public sealed class CollusionRowTests
         Assert.Equal([bidders[1]], row.BiddersWith("单价可能没有参加雷同比对"));
         Assert.Empty(row.Json["flags"]!.AsArray());
         Assert.Contains("不核查作假和行贿", (string?)row.Json["notes"]![0], StringComparison.Ordinal);
-        var listed = (await member.Read($"{Lot}/clearing")).QuerySelector(".unread-files")!.TextContent;
+        var link = row.Json["facts"]!.AsArray().Select(fact => (string?)fact!["evidence"]).OfType<string>().Single();
+        var listed = (await member.Read(link)).QuerySelector(".unread-files")!.TextContent;
         Assert.Contains("证书.pdf", listed, StringComparison.Ordinal);
         Assert.DoesNotContain("扫描件.pdf", listed, StringComparison.Ordinal);
     }
