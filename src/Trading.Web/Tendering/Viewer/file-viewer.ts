@@ -238,5 +238,5 @@ function adviceFor({ part, download, isBlind }: ViewerFile, needsPassword: boole
   const offersOriginal = download !== null && isBlind !== true;
   return offersOriginal
     ? say('也可以下载后查阅。', 'You can also download the file.')
-    : say('评委如需查看原件，请向监督人员提出。', 'Members who need the original ask the supervisor.');
+    : say('评委如需查看原件，请向监督人员提出。', 'If you need the original, ask the supervisor.');
 }

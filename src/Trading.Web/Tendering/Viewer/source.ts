@@ -88,5 +88,5 @@ export function describe(failure: unknown): string {
 export function unreadable(): Sentence {
   return new Sentence(
     '这份文件无法显示：它已损坏、设有密码、内容过大，或在暗评中被遮盖。其他文件不受影响。',
-    'This file cannot be shown: it is damaged, password-protected, too large, or covered for blind scoring. Other files are not affected.');
+    'This file cannot be shown: it is damaged, password-protected, too large, or masked for blind scoring. Other files are not affected.');
 }
