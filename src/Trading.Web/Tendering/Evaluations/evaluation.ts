@@ -173,7 +173,9 @@ class CommitteeRoom {
   private async renew(): Promise<boolean> {
     const query = window.location.search;
     const page = await readPart('room').catch(() => null);
-    if (page === null) {
+    // A re-evaluation may have ended the committee in the meantime. The next progress update says so.
+    const cards = page?.querySelector('[data-cards]') ?? null;
+    if (page === null || cards === null) {
       return false;
     }
 

@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Net;
 using DocumentFormat.OpenXml.Packaging;
 using Microsoft.Data.Sqlite;
+using Microsoft.Playwright;
 using Trading.Demo;
 using Trading.Demo.BidDocuments;
 using Trading.Evaluation;
@@ -101,9 +102,18 @@ public sealed class ExpertJourneyTests
     private static async Task CheckReevaluationNotice(UserBrowser user, TenderApiScenario scenario)
     {
         await user.Page.Locator("[data-evaluation-over]").AssertCount(1);
+
+        // The room's reload is held until the committee is gone, so that it returns a page without cards.
+        var reload = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await user.Page.RouteAsync(url => url.Contains("part=room", StringComparison.Ordinal), route => reload.TrySetResult(route));
+        await user.Page.DispatchEventAsync("[data-room]", "done");
+        var held = await reload.Task.WaitAsync(TimeSpan.FromMinutes(1));
         await scenario.Tenderee.Client.Execute(TenderApiScenario.Id, new OrderReevaluation(TenderApiScenario.Lot, "marks", "测试：评分畸低"));
         await user.Page.Locator(".link-lost:visible").AssertContainsText("已决定重新评审，下一步由交易中心组织科组建");
         await user.Page.Locator("[data-evaluation-over]").AssertCount(0);
+        await user.Page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync(), new() { Predicate = request => request == held.Request });
+        await user.Page.EvaluateAsync("() => new Promise(resolve => requestIdleCallback(resolve))");
+        Assert.Empty(user.Errors);
         await user.Page.CloseAsync();
     }
 
