@@ -38,6 +38,11 @@ internal static class WorkerStartInfoFactory
             start.Environment.Remove(name);
         }
 
+        if (WorkerLimits.AreApplied)
+        {
+            start.Environment[WorkerLimits.InheritedPriorityVariable] = "1";
+        }
+
         start.Environment["DOTNET_STARTUP_HOOKS"] = hook.GetName().Name;
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
         start.Environment["DOTNET_TieredPGO"] = "0";

@@ -8,6 +8,9 @@ internal static class WorkerLimits
     /// <summary>The environment variable that tells a starting worker to enter the sandbox.</summary>
     public const string SandboxVariable = "TRADING_WORKER_SANDBOX";
 
+    /// <summary>The environment variable that tells a starting worker that it has inherited a lowered priority.</summary>
+    public const string InheritedPriorityVariable = "TRADING_WORKER_INHERITS_PRIORITY";
+
     public const string OomScoreFile = "/proc/self/oom_score_adj";
 
     private const int AddedNiceness = 5;
@@ -16,8 +19,12 @@ internal static class WorkerLimits
 
     private static int _parentProcessId;
 
+    /// <summary>Whether this process is a worker, whose own workers inherit its lowered priority.</summary>
+    public static bool AreApplied { get; private set; }
+
     public static void ApplyToProcess()
     {
+        AreApplied = true;
         using var process = Process.GetCurrentProcess();
         if (!OperatingSystem.IsLinux())
         {
@@ -31,13 +38,12 @@ internal static class WorkerLimits
             Sandbox.Restart([.. names.Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}")]);
         }
 
-        // Lower the priority of every existing thread, because Linux sets priorities per thread. New threads inherit
-        // the lower priority, so this thread goes first: listing the others can start one.
-        var niceness = LinuxNativeMethods.GetPriority(0, 0) + AddedNiceness;
-        LinuxNativeMethods.SetPriority(0, 0, niceness);
-        foreach (ProcessThread thread in process.Threads)
+        // Lowering the priority twice would cut a parser's share of a busy processor from a third of a server thread's
+        // to a ninth, and a lot's bid checking would take minutes.
+        var hasInheritedPriority = Environment.GetEnvironmentVariable(InheritedPriorityVariable) is not null;
+        if (!hasInheritedPriority)
         {
-            LinuxNativeMethods.SetPriority(0, thread.Id, niceness);
+            LowerPriority(process);
         }
 
         try
@@ -111,6 +117,18 @@ internal static class WorkerLimits
         if (OperatingSystem.IsLinux() && LinuxNativeMethods.ParentId() != _parentProcessId)
         {
             Environment.Exit(0);
+        }
+    }
+
+    private static void LowerPriority(Process process)
+    {
+        // Lower the priority of every existing thread, because Linux sets priorities per thread. New threads inherit
+        // the lower priority, so this thread goes first: listing the others can start one.
+        var niceness = LinuxNativeMethods.GetPriority(0, 0) + AddedNiceness;
+        LinuxNativeMethods.SetPriority(0, 0, niceness);
+        foreach (ProcessThread thread in process.Threads)
+        {
+            LinuxNativeMethods.SetPriority(0, thread.Id, niceness);
         }
     }
 }

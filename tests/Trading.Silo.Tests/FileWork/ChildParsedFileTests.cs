@@ -98,6 +98,19 @@ public sealed class ChildParsedFileTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_childs_workers_are_no_further_below_the_node_than_the_child_is()
+    {
+        await using var file = (await Files.OpenInPlace(await Store(Content), default))!;
+        var expected = (FileWorkChild.Shared.Current.Id, Math.Min(19, LinuxNativeMethods.GetPriority(0, 0) + 5));
+
+        Assert.Equal(expected, await Describe(ParserQueue.Requests));
+        Assert.Equal(expected, await Describe(ParserQueue.CreateSandboxed(1)));
+
+        async Task<(int Parent, int Niceness)> Describe(ParserQueue parsers) => (await parsers.Run(
+            file, 0, static (_, _) => (LinuxNativeMethods.ParentId(), LinuxNativeMethods.GetPriority(0, 0)), default)).Value;
+    }
+
+    [Fact]
     public async Task Damage_in_storage_is_thrown_and_a_crash_is_reported_as_the_files_failure()
     {
         var digest = await Store(Content);
