@@ -111,7 +111,11 @@ public sealed class DemoArchivesFixture : IAsyncLifetime
     private string KeyPath(string file) => Path.Combine(Data, "keys", file);
 }
 
-[CollectionDefinition(Name)]
+/// <summary>
+/// Runs alone. The demo gives up on bid checking after two minutes, and that low-priority work gives way to other tests'
+/// servers and browsers.
+/// </summary>
+[CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class DemoArchivesCollection : ICollectionFixture<DemoArchivesFixture>
 {
     public const string Name = "the demo's records";
