@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Grains.Shell;
@@ -15,6 +16,14 @@ public interface IBidCheckService
     /// must check access.
     /// </summary>
     IEnumerable<BidFileReadFailure> FailuresOf(TenderId tender, LotId lot) => [];
+
+    /// <summary>
+    /// Returns the checks that each bid's last recorded report lists as skipped. A bid is absent if its report cannot be
+    /// read or is too old to list them. Callers must check access.
+    /// </summary>
+    ValueTask<ImmutableDictionary<PartyId, ImmutableArray<SkippedCheck>>> SkippedChecksOf(
+        TenderId tender, LotId lot, CancellationToken cancellation = default) =>
+        new(ImmutableDictionary<PartyId, ImmutableArray<SkippedCheck>>.Empty);
 
     /// <summary>Whether the documents contain a bill for this lot, so that bidders' bills are checked.</summary>
     Task<bool> HasBill(TenderId tender, LotId lot, CancellationToken cancellation = default);

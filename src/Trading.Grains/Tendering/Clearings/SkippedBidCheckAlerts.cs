@@ -35,6 +35,10 @@ public static class SkippedBidCheckAlerts
     /// </summary>
     public static bool IsUndecided(Signal signal) => signal is { Rule: "S11", Case: "identical_unread" or "tender_unread" };
 
+    /// <summary>Whether an alert or a finding that names the bid already explains the skipped check.</summary>
+    internal static bool HasOwnAlert(SkippedCheck check) =>
+        SeriousReasons.Contains(check.Reason) || check.Reason.StartsWith("doubtful_", StringComparison.Ordinal);
+
     internal static ImmutableArray<EvaluationFinding> Of(ClearedLot lot)
     {
         // A finding in doubt has its own alert, whose answer is the record of the manual check.

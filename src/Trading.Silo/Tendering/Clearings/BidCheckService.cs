@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Trading.Evaluation.Bills;
 using Trading.Evaluation.Clearing;
 using Trading.Grains.Clearings;
@@ -24,16 +25,17 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
 
     private readonly BidCheckFileSource _files;
     private readonly BidCheckRunner _runner;
+    private readonly SkippedCheckCache _skips;
     private readonly ReadTable<Entry> _lots;
     private readonly WorkQueue _due;
     private readonly ConcurrentDictionary<string, BidCheckProgress> _progress = [];
     private readonly TaskCompletionSource _folderReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public BidCheckService(
-        SubscriptionRuntime runtime, BidCheckFileSource files, BidCheckRunner runner, FileWorkQueue fileWork)
+        SubscriptionRuntime runtime, BidCheckFileSource files, BidCheckRunner runner, SkippedCheckCache skips, FileWorkQueue fileWork)
         : base(runtime, "clearings", 2, Events)
     {
-        (_files, _runner) = (files, runner);
+        (_files, _runner, _skips) = (files, runner, skips);
         _lots = Table<Entry>("lots", terms: entry => entry.IsClosed ? [] : [entry.Tender.Value]);
         _due = Queue("due", RunCheck, newestFirst: true, maxRunning: () => fileWork.Capacity);
     }
@@ -50,6 +52,10 @@ internal sealed class BidCheckService : JournalSubscriber, IBidCheckService
     };
 
     public IEnumerable<BidFileReadFailure> FailuresOf(TenderId tender, LotId lot) => _lots.Get(KeyOf(tender, lot))?.Recorded?.Failures ?? [];
+
+    public async ValueTask<ImmutableDictionary<PartyId, ImmutableArray<SkippedCheck>>> SkippedChecksOf(
+        TenderId tender, LotId lot, CancellationToken cancellation = default) =>
+        _lots.Get(KeyOf(tender, lot))?.Recorded is { } recorded ? await _skips.Of(recorded, cancellation) : [];
 
     public async ValueTask<(BidsCleared Recorded, ClearedLot Lot)?> Read(
         TenderId tender, LotId lot, CancellationToken cancellation = default) =>

@@ -27,6 +27,7 @@ public static class BidCheckSetup
         services.AddSingleton<IBidReadings>(provider => provider.GetRequiredService<BidReadings>());
         services.AddSingleton<BidderFactCollector>();
         services.AddSingleton<BidCheckRunner>();
+        services.AddSingleton<SkippedCheckCache>();
         services.AddSingleton<BidCheckService>();
         services.AddSingleton<IBidCheckService>(provider => provider.GetRequiredService<BidCheckService>());
         services.AddHostedService(provider => provider.GetRequiredService<BidCheckService>());

@@ -113,6 +113,9 @@ internal sealed class CommitteeModel(
     public ImmutableArray<PartyId> BiddersWithUnreadFiles =>
         [.. bidChecks.FailuresOf(Tender.Id, Lot.Id).Select(failure => failure.Bidder).OfType<PartyId>().Distinct()];
 
+    /// <summary>What bid checking left for a person; known only to members, during the review.</summary>
+    public UnexaminedContent Unexamined { get; private set; } = UnexaminedContent.Unknown;
+
     public ConsortiaTable Consortia => ConsortiaTable.Of(Lot.Opening, NameOf);
 
     /// <summary>The name under which the browser stores this visitor's drafts for this committee.</summary>
@@ -217,6 +220,12 @@ internal sealed class CommitteeModel(
         BlindWarnings = await blindCheck.Of(this);
         Version += $"-{BlindWarnings.Files.Length}-{Math.Sign(BlindWarnings.Pending)}";
         await LoadEvidence(isShown: part is null or "room", cancellation);
+        if (Room is { Own: not null, Stage: EvaluationStage.Review, HasComparedBids: true })
+        {
+            Unexamined = new(await bidChecks.SkippedChecksOf(Tender.Id, Lot.Id, cancellation));
+            Version += Unexamined.Version;
+        }
+
         await attendance.RecordPoll(Tender.Id, Room);
         await attendance.RecordPoll(Tender.Id, _otherSeats);
         // Ignore brief absences.

@@ -10,8 +10,6 @@ namespace Trading.Web.Tendering.Evaluations;
 /// </summary>
 internal sealed class ReviewCoverage(CommitteeModel page)
 {
-    private IEnumerable<PartyId> AllBidders => page.Room.Matrix!.Bidders;
-
     private IEnumerable<PartyId> Priced => page.Room.Bids.Where(bid => bid.Price is not null).Select(bid => bid.Bidder);
 
     /// <summary>Returns the bids that every check of the row has examined; none if it has no check.</summary>
@@ -29,9 +27,9 @@ internal sealed class ReviewCoverage(CommitteeModel page)
         ReviewCheckKinds.LowPrice => Priced,
         ReviewCheckKinds.Credit => WithCreditRecord(page.Credit),
         ReviewCheckKinds.Bill or ReviewCheckKinds.Correction when page.Room.HasCheckedBills == true =>
-            CheckedWithout(SkippedBidCheckAlerts.IsUncheckedBill),
+            CheckedWithout(check, SkippedBidCheckAlerts.IsUncheckedBill),
         ReviewCheckKinds.Collusion when page.Room.HasComparedBids == true =>
-            CheckedWithout(gap => ReviewFacts.IsAboutFiles(gap) || SkippedBidCheckAlerts.IsUncheckedBill(gap)),
+            CheckedWithout(check, gap => ReviewFacts.IsAboutFiles(gap) || SkippedBidCheckAlerts.IsUncheckedBill(gap)),
 
         // The opening verifies the signatures on each consortium's agreement.
         ReviewCheckKinds.Consortium => (page.Lot.Opening?.Rows ?? []).Select(bid => bid.Bidder),
@@ -50,7 +48,7 @@ internal sealed class ReviewCoverage(CommitteeModel page)
                select bid.Bidder;
     }
 
-    private IEnumerable<PartyId> CheckedWithout(Func<EvaluationFinding, bool> isGap)
+    private IEnumerable<PartyId> CheckedWithout(string kind, Func<EvaluationFinding, bool> isGap)
     {
         if (page.Room.AwaitsClearing)
         {
@@ -59,7 +57,7 @@ internal sealed class ReviewCoverage(CommitteeModel page)
 
         var gaps = ReviewFacts.GapsIn(page.Room).Where(isGap).ToList();
         return gaps.Exists(ReviewFacts.HidesOwner) ? []
-            : AllBidders.Except(gaps.SelectMany(gap => gap.Bidders)).Except(page.BiddersWithUnreadFiles);
+            : page.Unexamined.BidsExaminedBy(kind).Except(gaps.SelectMany(gap => gap.Bidders)).Except(page.BiddersWithUnreadFiles);
     }
 
     /// <summary>A claimed deduction rests on a declaration, which only a person can read.</summary>

@@ -33,10 +33,11 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         ReviewCheckKinds.Ceiling => Prices(),
         ReviewCheckKinds.LowPrice => page.Room.LowPrices.Select(low => new ReviewFact(low.Bidders, texts["报价异常偏低"], true)),
         ReviewCheckKinds.Correction => page.Room.Corrected.Concat(page.Room.Declined ?? []).Select(Of)
-            .Concat(Unchecked(SkippedBidCheckAlerts.IsUncheckedBill)).Append(UnreadFiles()),
+            .Concat(Unchecked(SkippedBidCheckAlerts.IsUncheckedBill)).Append(UnreadFiles()).Concat(LeftToRead(check)),
         ReviewCheckKinds.Credit => Credit(page.Credit, page.Room.Matrix!, page, texts),
-        ReviewCheckKinds.Bill => Findings(AlertKind.Finding).Concat(Unchecked(one => !IsAboutFiles(one))).Append(UnreadFiles()),
-        ReviewCheckKinds.Collusion => Collusion().Concat(Unchecked(IsAboutFiles)).Append(UncomparedPrices()),
+        ReviewCheckKinds.Bill => Findings(AlertKind.Finding)
+            .Concat(Unchecked(one => !IsAboutFiles(one))).Append(UnreadFiles()).Concat(LeftToRead(check)),
+        ReviewCheckKinds.Collusion => Collusion().Concat(Unchecked(IsAboutFiles)).Append(UncomparedPrices()).Concat(LeftToRead(check)),
         ReviewCheckKinds.Consortium => Consortia(),
         ReviewCheckKinds.Declaration => Claims(row.Id),
         _ => [],
@@ -140,6 +141,12 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         select HidesOwner(gap)
             ? new ReviewFact(page.Room.Matrix!.Bidders, $"{text} {texts["本标段实行暗标评审，这些文件可能属于任何一家。"]}", Evidence: list)
             : new ReviewFact(gap.Bidders, text, SkippedBidCheckAlerts.IsUncheckedBill(gap), list);
+
+    /// <summary>These are no sign of a fault, so a pass needs its own verdict but no reason.</summary>
+    private IEnumerable<ReviewFact> LeftToRead(string kind) =>
+        from skipped in page.Unexamined.LeftBy(kind)
+        where !SkippedBidCheckAlerts.HasOwnAlert(skipped.Key)
+        select new ReviewFact([.. skipped], $"{texts["未能检查"]} · {(texts.IsEnglish ? skipped.Key.En : skipped.Key.Zh)}");
 
     /// <summary>The bill's own rows carry the flag, so that a member gives the reason for one gap only there.</summary>
     private ReviewFact UncomparedPrices() => new(

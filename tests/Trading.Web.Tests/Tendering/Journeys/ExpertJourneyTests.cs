@@ -176,8 +176,9 @@ public sealed class ExpertJourneyTests
         await page.Cell(Licence, _bidders[3].Party).AssertContainsText("待评 请查阅证明材料");
         Assert.True(await page.IsDisabledAsync($"[data-matrix] [data-confirm='{Licence}']"));
         await page.Cell("law.signed", Unlicensed).AssertContainsText("投标人的电子签章完好");
+        await page.Cell("law.response", Unlicensed).AssertContainsText("其余文字请人工阅读");
         Assert.Equal(
-            ["law.consortium", "law.correction", "law.price", "law.response", Collusion, Deposit, "terms:duration"],
+            ["law.consortium", "law.correction", "law.price", Collusion, Deposit, "terms:duration"],
             await page.Locator("[data-matrix] [data-confirm]").EvaluateAllAsync<string[]>(
                 "(all) => all.filter((one) => one.textContent === '确认').map((one) => one.dataset.confirm).sort()"));
         await page.Locator("[data-sign-count]").AssertVisible();

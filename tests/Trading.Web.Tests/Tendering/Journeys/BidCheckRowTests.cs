@@ -1,5 +1,8 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Trading.Demo;
+using Trading.Demo.BidDocuments;
+using Trading.Evaluation;
 using Trading.Grains.Shell;
 using Trading.Web.Tests.Onsite.Assist;
 using Trading.Web.Tests.Support;
@@ -8,12 +11,34 @@ using Trading.Web.Tests.Tendering.Viewer;
 namespace Trading.Web.Tests.Tendering.Journeys;
 
 [Trait(TestTier.Name, TestTier.Extended)]
-public sealed class CollusionRowTests
+public sealed class BidCheckRowTests
 {
     private static readonly string Lot = $"tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}";
 
     [Fact]
-    public async Task The_row_passes_neither_an_unread_bill_nor_a_locked_document_outside_the_technical_bid()
+    public async Task The_response_row_passes_only_a_bid_whose_letter_was_compared_in_full()
+    {
+        await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
+        var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
+        var (bidders, member) = await RunToReview(host, scenario, number => number switch
+        {
+            1 => Package(79, (BidLetter.FileName, BidLetter.Write("测试甲公司", new(PriceAt(79), 300, "合格", "测试经理"), null))),
+            2 => Package(80),
+            _ => Package(83, ("投标函.txt", Encoding.UTF8.GetBytes(GeneratedLetter(PriceAt(83))))),
+        });
+        using var session = member;
+
+        var (response, correction) = (await Row.Read(member, "law.response"), await Row.Read(member, "law.correction"));
+
+        Assert.Equal([bidders[2]], response.Checked);
+        Assert.Equal([bidders[0]], response.BiddersWith("其余文字请人工阅读"));
+        Assert.Equal([bidders[1]], response.BiddersWith("报价未与开标一览表比对"));
+        Assert.Empty(response.Json["flags"]!.AsArray());
+        Assert.Equal(3, correction.Checked.Count());
+    }
+
+    [Fact]
+    public async Task The_collusion_row_passes_neither_an_unread_bill_nor_a_locked_document_outside_the_technical_bid()
     {
         await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
         var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
@@ -25,7 +50,7 @@ public sealed class CollusionRowTests
         });
         using var session = member;
 
-        var row = await Row.Read(member);
+        var row = await Row.Read(member, "law.unlawful");
 
         Assert.Equal([bidders[2]], row.Checked);
         Assert.Equal([bidders[0]], row.BiddersWith("设有密码"));
@@ -56,11 +81,24 @@ public sealed class CollusionRowTests
         var (_, member) = await RunToReview(host, scenario, number => Package(number == 3 ? 83 : 78 + number));
         using var session = member;
 
-        var row = await Row.Read(member);
+        var row = await Row.Read(member, "law.unlawful");
 
         Assert.Equal(passed, row.Checked.Count());
         Assert.Equal(3 - passed, row.BiddersWith("可能属于任何一家").Count());
     }
+
+    private static string GeneratedLetter(Money price) => $"""
+        投标函
+        致：测试招标人
+        一、测试甲公司（以下称我方）已阅读测试道路工程（项目编号：T1）的招标文件及其全部澄清、修改，响应其中的实质性要求和条件。
+        二、我方的总报价为人民币（大写）{price.ToChinese()}（¥{price}）。
+        三、投标有效期为自投标截止之日起 90 天。在此期间，测试甲公司不撤销投标文件。
+        四、我方如中标，将在规定期限内订立合同，按招标文件的要求提交履约担保，并依照合同履行全部义务。
+        五、测试甲公司保证投标文件及所附资料真实、准确、完整，且不存在法律法规和招标文件禁止参加本项目的情形。
+        投标人（盖章）：测试甲公司
+        """;
+
+    private static Money PriceAt(int percent) => new(Package(percent).Fen);
 
     private static BidPackage Package(int percent, params (string Name, byte[] Content)[] others)
     {
@@ -86,19 +124,20 @@ public sealed class CollusionRowTests
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
         await Eventually.WaitFor("bid checking", async () =>
             await committee[1].Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot) is { AwaitsClearing: false } room ? room : null);
+        await host.WaitUntilIdle();
         return (bidders.ConvertAll(bidder => bidder.Party), await BrowserLikeHttpClient.Of(host, committee[1]));
     }
 
-    /// <summary>The collusion row, as the room's script receives it.</summary>
+    /// <summary>A row, as the room's script receives it.</summary>
     private sealed record Row(JsonNode Json, string[] Bidders)
     {
         public IEnumerable<PartyId> Checked => At(Json["checked"]!);
 
-        public static async Task<Row> Read(BrowserLikeHttpClient member)
+        public static async Task<Row> Read(BrowserLikeHttpClient member, string id)
         {
             var page = await member.Read($"{Lot}/evaluation");
             var sheet = JsonNode.Parse(page.QuerySelector("[data-worksheet]")!.GetAttribute("data-worksheet")!)!;
-            return new(sheet["rows"]!.AsArray().Single(row => (string?)row!["id"] == "law.unlawful")!, ((string)sheet["bidders"]!).Split(' '));
+            return new(sheet["rows"]!.AsArray().Single(row => (string?)row!["id"] == id)!, ((string)sheet["bidders"]!).Split(' '));
         }
 
         public IEnumerable<PartyId> BiddersWith(string words) => Json["facts"]!.AsArray()
