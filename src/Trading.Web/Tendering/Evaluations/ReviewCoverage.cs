@@ -26,10 +26,12 @@ internal sealed class ReviewCoverage(CommitteeModel page)
         ReviewCheckKinds.Ceiling when page.Ceiling.Fen > 0 => Priced,
         ReviewCheckKinds.LowPrice => Priced,
         ReviewCheckKinds.Credit => WithCreditRecord(page.Credit),
-        ReviewCheckKinds.Bill or ReviewCheckKinds.Correction when page.Room.HasCheckedBills == true =>
-            CheckedWithout(check, SkippedBidCheckAlerts.IsUncheckedBill),
+
+        // A condition can stand in an appendix, a comment or a picture, and no check reads those for their meaning.
+        ReviewCheckKinds.Bill => [],
+        ReviewCheckKinds.Correction when page.Room.HasCheckedBills == true => CheckedWithout(check, SkippedBidCheckAlerts.IsUncheckedBill),
         ReviewCheckKinds.Collusion when page.Room.HasComparedBids == true =>
-            CheckedWithout(check, gap => ReviewFacts.IsAboutFiles(gap) || SkippedBidCheckAlerts.IsUncheckedBill(gap)),
+            CheckedWithout(check, gap => ReviewFacts.IsAboutFiles(gap) || ReviewFacts.LeavesPricesUncompared(gap)),
 
         // The opening verifies the signatures on each consortium's agreement.
         ReviewCheckKinds.Consortium => (page.Lot.Opening?.Rows ?? []).Select(bid => bid.Bidder),

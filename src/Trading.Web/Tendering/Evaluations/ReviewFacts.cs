@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Evaluation.Clearing;
 using Trading.Grains.Alerts;
 using Trading.Grains.Clearings;
 using Trading.Grains.Evaluations;
@@ -57,6 +58,10 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     }
 
     public static bool IsAboutFiles(EvaluationFinding gap) => gap.Id.Split(' ') is [_, "files" or "unread", ..];
+
+    /// <summary>A doubt about the bid letter also counts as an unchecked bill, but the unit prices were compared.</summary>
+    public static bool LeavesPricesUncompared(EvaluationFinding gap) =>
+        SkippedBidCheckAlerts.IsUncheckedBill(gap) && gap.Id.Split(' ') is not [.., "letter" or "letter_wording"];
 
     /// <summary>Whether the unread files are from a blind lot, where they may belong to any bid.</summary>
     public static bool HidesOwner(EvaluationFinding gap) => gap.Bidders.IsEmpty && gap.Id.Split(' ') is [_, "files", ..];
@@ -146,11 +151,19 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     private IEnumerable<ReviewFact> LeftToRead(string kind) =>
         from skipped in page.Unexamined.LeftBy(kind)
         where !SkippedBidCheckAlerts.HasOwnAlert(skipped.Key)
-        select new ReviewFact([.. skipped], $"{texts["未能检查"]} · {(texts.IsEnglish ? skipped.Key.En : skipped.Key.Zh)}");
+        select new ReviewFact([.. skipped], $"{texts["未能检查"]} · {TextOf(skipped.Key)}");
+
+    /// <summary>The recorded texts about the letter do not tell a member where to look.</summary>
+    private string TextOf(SkippedCheck check) => check.Reason switch
+    {
+        "own_letter" => texts["有一份投标函不是投标页面生成的，可能在商务文件等其他文件中。只比对了报价所在的一段，其余文字请人工阅读。"],
+        "no_letter" => texts["投标函可能缺失，或者是扫描件，其报价未与开标一览表比对。请人工核对。"],
+        _ => texts.IsEnglish ? check.En : check.Zh,
+    };
 
     /// <summary>The bill's own rows carry the flag, so that a member gives the reason for one gap only there.</summary>
     private ReviewFact UncomparedPrices() => new(
-        [.. GapsIn(page.Room).Where(SkippedBidCheckAlerts.IsUncheckedBill).SelectMany(gap => gap.Bidders).Distinct()],
+        [.. GapsIn(page.Room).Where(LeavesPricesUncompared).SelectMany(gap => gap.Bidders).Distinct()],
         $"{texts["未能检查"]} · {texts["清单没有全部检查，单价可能没有参加雷同比对。"]}");
 
     /// <summary>

@@ -16,7 +16,7 @@ public sealed class BidCheckRowTests
     private static readonly string Lot = $"tenders/{TenderApiScenario.Id}/lots/{TenderApiScenario.Lot}";
 
     [Fact]
-    public async Task The_response_row_passes_only_a_bid_whose_letter_was_compared_in_full()
+    public async Task The_response_row_passes_no_bid_and_says_which_letters_were_not_read()
     {
         await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
         var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
@@ -30,11 +30,35 @@ public sealed class BidCheckRowTests
 
         var (response, correction) = (await Row.Read(member, "law.response"), await Row.Read(member, "law.correction"));
 
-        Assert.Equal([bidders[2]], response.Checked);
+        Assert.Empty(response.Checked);
+        Assert.Contains("有无附加条件", (string?)response.Json["notes"]![0], StringComparison.Ordinal);
         Assert.Equal([bidders[0]], response.BiddersWith("其余文字请人工阅读"));
-        Assert.Equal([bidders[1]], response.BiddersWith("报价未与开标一览表比对"));
+        Assert.Equal([bidders[1]], response.BiddersWith("可能缺失，或者是扫描件"));
+        Assert.Equal([bidders[2]], response.BiddersWith("请查阅投标文件"));
         Assert.Empty(response.Json["flags"]!.AsArray());
         Assert.Equal(3, correction.Checked.Count());
+    }
+
+    [Fact]
+    public async Task An_edited_letter_is_flagged_but_does_not_hold_back_its_bid_in_the_collusion_row()
+    {
+        await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
+        var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
+        var edited = GeneratedLetter(PriceAt(79)).Replace("全部义务。", "全部义务。须预付五成。", StringComparison.Ordinal);
+        var (bidders, member) = await RunToReview(host, scenario, number => number switch
+        {
+            1 => Package(79, ("投标函.txt", Encoding.UTF8.GetBytes(edited))),
+            2 => Package(80),
+            _ => Package(83),
+        });
+        using var session = member;
+
+        var (response, collusion) = (await Row.Read(member, "law.response"), await Row.Read(member, "law.unlawful"));
+
+        Assert.Equal([bidders[0]], response.BiddersWith("须预付五成"));
+        Assert.Equal([bidders[0]], response.Flagged.Distinct());
+        Assert.Equal(3, collusion.Checked.Count());
+        Assert.Empty(collusion.BiddersWith("未能检查"));
     }
 
     [Fact]
@@ -132,6 +156,8 @@ public sealed class BidCheckRowTests
     private sealed record Row(JsonNode Json, string[] Bidders)
     {
         public IEnumerable<PartyId> Checked => At(Json["checked"]!);
+
+        public IEnumerable<PartyId> Flagged => At(Json["flags"]!);
 
         public static async Task<Row> Read(BrowserLikeHttpClient member, string id)
         {
