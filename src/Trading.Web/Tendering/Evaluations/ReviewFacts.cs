@@ -37,7 +37,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
             .Concat(Unchecked(SkippedBidCheckAlerts.IsUncheckedBill)).Append(UnreadFiles()).Concat(LeftToRead(check)),
         ReviewCheckKinds.Credit => Credit(page.Credit, page.Room.Matrix!, page, texts),
         ReviewCheckKinds.Bill => Findings(AlertKind.Finding)
-            .Concat(Unchecked(one => !IsAboutFiles(one))).Append(UnreadFiles()).Concat(LeftToRead(check)),
+            .Concat(Unchecked(one => !IsAboutFiles(one))).Append(UnreadFiles()).Concat(LeftToRead(check)).Append(UnreadConditions()),
         ReviewCheckKinds.Collusion => Collusion().Concat(Unchecked(IsAboutFiles)).Append(UncomparedPrices()).Concat(LeftToRead(check)),
         ReviewCheckKinds.Consortium => Consortia(),
         ReviewCheckKinds.Declaration => Claims(row.Id),
@@ -98,7 +98,7 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
                    [row.Bidder],
                    isLong
                        ? texts["{0}，超过 {1} 天", field.Value, ReviewCriteria.DaysAllowed(requirement)!]
-                       : $"{field.Label} {field.Value}",
+                       : $"{field.Label} {field.Value} · {texts["据开标一览表，未核对投标函"]}",
                    isLong);
     }
 
@@ -146,6 +146,9 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
         select HidesOwner(gap)
             ? new ReviewFact(page.Room.Matrix!.Bidders, $"{text} {texts["本标段实行暗标评审，这些文件可能属于任何一家。"]}", Evidence: list)
             : new ReviewFact(gap.Bidders, text, SkippedBidCheckAlerts.IsUncheckedBill(gap), list);
+
+    private ReviewFact UnreadConditions() => new(
+        page.Room.Matrix!.Bidders, texts["请查阅附录、批注、图片和其他文件有无附加条件，并核对投标函的工期、质量与开标一览表是否一致。"]);
 
     /// <summary>These are no sign of a fault, so a pass needs its own verdict but no reason.</summary>
     private IEnumerable<ReviewFact> LeftToRead(string kind) =>

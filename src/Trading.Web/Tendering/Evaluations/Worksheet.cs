@@ -93,9 +93,6 @@ internal sealed record Worksheet(
             row.Checks.Contains(ReviewCheckKinds.Ceiling) && page.Ceiling.Fen > 0 ? texts["最高限价 {0} 元", page.Ceiling] : null,
             row.Checks.Contains(ReviewCheckKinds.Collusion)
                 ? texts["系统只比对各投标之间的雷同，不核查作假和行贿。因缺少资料而未执行的比对，见清标报告。"] : null,
-            row.Checks.Contains(ReviewCheckKinds.Duration) ? texts["系统只核对开标一览表所填的工期，不核对投标函。"] : null,
-            row.Checks.Contains(ReviewCheckKinds.Bill)
-                ? texts["系统只比对清单和投标函的文字。请逐家查阅附录、批注、图片和其他文件有无附加条件，并核对投标函的工期、质量与开标一览表是否一致。"] : null,
             ReviewCriteria.IsDeduction(row) ? texts["不通过的，不予价格扣除，投标仍然有效。"] : null,
         ]);
 }

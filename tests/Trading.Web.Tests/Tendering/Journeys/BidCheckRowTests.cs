@@ -31,10 +31,10 @@ public sealed class BidCheckRowTests
         var (response, correction) = (await Row.Read(member, "law.response"), await Row.Read(member, "law.correction"));
 
         Assert.Empty(response.Checked);
-        Assert.Contains("有无附加条件", (string?)response.Json["notes"]![0], StringComparison.Ordinal);
+        Assert.Equal(bidders, response.BiddersWith("有无附加条件"));
         Assert.Equal([bidders[0]], response.BiddersWith("其余文字请人工阅读"));
         Assert.Equal([bidders[1]], response.BiddersWith("可能缺失，或者是扫描件"));
-        Assert.Equal([bidders[2]], response.BiddersWith("请查阅投标文件"));
+        Assert.DoesNotContain(bidders[2], response.BiddersWith("未能检查"));
         Assert.Empty(response.Json["flags"]!.AsArray());
         Assert.Equal(3, correction.Checked.Count());
     }

@@ -177,6 +177,7 @@ public sealed class ExpertJourneyTests
         Assert.True(await page.IsDisabledAsync($"[data-matrix] [data-confirm='{Licence}']"));
         await page.Cell("law.signed", Unlicensed).AssertContainsText("投标人的电子签章完好");
         await page.Cell("law.response", Unlicensed).AssertContainsText("其余文字请人工阅读");
+        await page.Cell("terms:duration", Unlicensed).AssertContainsText("未核对投标函");
         Assert.Equal(
             ["law.consortium", "law.correction", "law.price", Collusion, Deposit, "terms:duration"],
             await page.Locator("[data-matrix] [data-confirm]").EvaluateAllAsync<string[]>(
