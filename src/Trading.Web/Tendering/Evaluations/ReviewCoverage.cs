@@ -12,6 +12,9 @@ internal sealed class ReviewCoverage(CommitteeModel page)
 {
     private IEnumerable<PartyId> Priced => page.Room.Bids.Where(bid => bid.Price is not null).Select(bid => bid.Bidder);
 
+    private IEnumerable<PartyId> WithUnacceptedCorrection =>
+        page.Room.Corrected.Where(bid => bid.Answer != CorrectionAnswer.Accepted).Select(bid => bid.Bidder);
+
     /// <summary>Returns the bids that every check of the row has examined; none if it has no check.</summary>
     public static IEnumerable<PartyId> Of(ReviewRow row, Func<string, IEnumerable<PartyId>> examinedBy) =>
         row.Checks.IsEmpty ? [] : row.Checks.Select(examinedBy).Aggregate(Enumerable.Intersect);
@@ -29,7 +32,8 @@ internal sealed class ReviewCoverage(CommitteeModel page)
 
         // A condition can stand in an appendix, a comment or a picture, and no check reads those for their meaning.
         ReviewCheckKinds.Bill => [],
-        ReviewCheckKinds.Correction when page.Room.HasCheckedBills == true => CheckedWithout(check, SkippedBidCheckAlerts.IsUncheckedBill),
+        ReviewCheckKinds.Correction when page.Room.HasCheckedBills == true =>
+            CheckedWithout(check, SkippedBidCheckAlerts.IsUncheckedBill).Except(WithUnacceptedCorrection),
         ReviewCheckKinds.Collusion when page.Room.HasComparedBids == true =>
             CheckedWithout(check, gap => ReviewFacts.IsAboutFiles(gap) || ReviewFacts.LeavesPricesUncompared(gap)),
 

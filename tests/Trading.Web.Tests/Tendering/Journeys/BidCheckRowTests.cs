@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Trading.Demo;
 using Trading.Demo.BidDocuments;
 using Trading.Evaluation;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Web.Tests.Onsite.Assist;
 using Trading.Web.Tests.Support;
@@ -59,6 +60,25 @@ public sealed class BidCheckRowTests
         Assert.Equal([bidders[0]], response.Flagged.Distinct());
         Assert.Equal(3, collusion.Checked.Count());
         Assert.Empty(collusion.BiddersWith("未能检查"));
+    }
+
+    [Fact]
+    public async Task The_correction_row_does_not_pass_a_correction_that_only_the_chair_has_confirmed()
+    {
+        await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
+        var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
+        var (bidders, member) = await RunToReview(host, scenario, number => BidPackage.Of(number), async chair =>
+        {
+            var bid = Assert.Single((await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Corrected);
+            await chair.Client.Execute(TenderApiScenario.Id, new DecideCorrection(TenderApiScenario.Lot, bid.Bidder, bid.Price, true, "已对照原件"));
+        });
+        using var session = member;
+
+        var row = await Row.Read(member, "law.correction");
+
+        Assert.Equal([bidders[1]], row.BiddersWith("已审定修正为"));
+        Assert.Equal([bidders[0], bidders[2]], row.Checked);
+        Assert.Empty(row.Flagged);
     }
 
     [Fact]
@@ -133,7 +153,7 @@ public sealed class BidCheckRowTests
     }
 
     private static async Task<(List<PartyId> Bidders, BrowserLikeHttpClient Member)> RunToReview(
-        CentreHost host, TenderApiScenario scenario, Func<int, BidPackage> packageOf)
+        CentreHost host, TenderApiScenario scenario, Func<int, BidPackage> packageOf, Func<TestUser, Task>? actAsChair = null)
     {
         await scenario.Publish();
         host.Clock.Advance(TimeSpan.FromHours(2));
@@ -148,6 +168,7 @@ public sealed class BidCheckRowTests
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
         await Eventually.WaitFor("bid checking", async () =>
             await committee[1].Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot) is { AwaitsClearing: false } room ? room : null);
+        await (actAsChair?.Invoke(committee[0]) ?? Task.CompletedTask);
         await host.WaitUntilIdle();
         return (bidders.ConvertAll(bidder => bidder.Party), await BrowserLikeHttpClient.Of(host, committee[1]));
     }
