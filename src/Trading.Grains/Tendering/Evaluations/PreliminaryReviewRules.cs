@@ -78,7 +78,7 @@ internal static class PreliminaryReviewRules
             .. (lot.Evaluation!.First?.Review.Rejections ?? [])
                 .Concat(lot.Evaluation.StandingRejections)
                 .DistinctBy(one => one.Bidder),
-            .. MajorityRejections(tender, lot, GroundsOf(tender, lot))
+            .. MajorityRejections(tender, lot, GroundsOf(tender, lot)).Select(new CorrectionsAboveCeiling(tender, lot).AddGround),
         ];
         var imposed = HoldRules.Rejections(tender, lot).Concat(PriceCorrectionRules.RejectionsOf(tender, lot, now));
         return [.. voted, .. imposed.ExceptBy(voted.Select(one => one.Bidder), one => one.Bidder)];

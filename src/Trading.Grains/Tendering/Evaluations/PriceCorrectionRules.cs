@@ -128,7 +128,7 @@ internal static class PriceCorrectionRules
         var (id, reason) = bid.Answer switch
         {
             null => ("law.response", $"报价前后不一致，招标文件规定应予否决：{string.Join('；', bid.Steps.Select(step => step.Zh))}"),
-            _ when takesCorrection && bid.Price > BudgetRules.CeilingOf(tender, lot) => ("law.price", $"修正后的报价 {bid.Price} 元高于最高投标限价"),
+            _ when takesCorrection && bid.Price > BudgetRules.CeilingOf(tender, lot) => ("law.price", CorrectionsAboveCeiling.ReasonFor(bid.Price)),
             CorrectionAnswer.Refused => (Ground, $"投标人不接受修正后的报价 {bid.Price} 元"),
             CorrectionAnswer.None when isSettled =>
                 (Ground, $"投标人没有在限期内确认修正后的报价 {bid.Price} 元"),

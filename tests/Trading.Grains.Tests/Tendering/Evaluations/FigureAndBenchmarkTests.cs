@@ -68,6 +68,34 @@ public sealed class FigureAndBenchmarkTests
     public void A_correction_above_the_ceiling_leaves_the_benchmark_whatever_the_answer(bool accepts) =>
         Assert.Equal("DCBE", Corrected(TermsOf(""), 1300, Latest, Prices).AnswerOfA(accepts).EndReview().SubmitReport().Order());
 
+    // With 1300 the mean would be 1004, nearest to E.
+    [Theory]
+    [InlineData("law.correction", false)]
+    [InlineData("law.price", false)]
+    [InlineData("law.price", true)]
+    public void A_correction_above_the_ceiling_leaves_the_benchmark_if_the_members_also_fail_it(string ground, bool accepts)
+    {
+        var end = FailA(Corrected(TermsOf(""), 1300, Latest, Prices).AnswerOfA(accepts), ground).EndReview().CompleteReport();
+
+        Assert.Equal("DCBE", end.Order());
+        var found = end.Evaluation.Review!.Rejections.Single().Grounds.Single(one => one.Ground == "law.price");
+        Assert.Contains("高于最高投标限价", found.Reasons.Single(), StringComparison.Ordinal);
+        VerifyArchives(end.Play);
+    }
+
+    [Fact]
+    public void A_correction_within_the_ceiling_stays_in_the_benchmark_if_the_members_fail_it() => Assert.Equal(
+        "BCDE", FailA(Corrected(TermsOf(""), 730, Latest, Prices).AnswerOfA(accepts: false), "law.correction").EndReview().SubmitReport().Order());
+
+    [Fact]
+    public void Failing_a_correction_above_the_ceiling_does_not_spare_the_chair_its_decision()
+    {
+        var failed = FailA(Proposed(TermsOf(""), 1300, Latest, Prices).AskA().Lapse(), "law.correction");
+
+        failed.AssertRefused(EvaluationRefusal.CorrectionUndecided, 1, new CloseReview(failed.Lot.Id, null));
+        Assert.Equal("DCBE", failed.ConfirmCorrectionOfA().EndReview().SubmitReport().Order());
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData("")]
@@ -193,4 +221,7 @@ public sealed class FigureAndBenchmarkTests
     /// <param name="stage">The lines between the benchmark and the score; null for a method given by parameters.</param>
     private static LotTerms TermsOf(string? stage) =>
         stage is null ? ByParameters : Steps($"stage review|let benchmark = mean(corrected)|{stage}{Nearest}");
+
+    private static CommitteeScenario FailA(CommitteeScenario panel, string ground) =>
+        panel.ForEachMember((all, n) => all.SubmitReview(n, new ReviewFault(Party('A').Value, ground, "报价不符合要求")));
 }

@@ -43,7 +43,11 @@ internal static class MemberActScenarios
         .DeclareAndElectChair();
 
     /// <summary>A's rows add up to another total. The chair has confirmed the correction and asked A to accept it.</summary>
-    public static CommitteeScenario Corrected(LotTerms terms, long total, int edition = Latest, params long[] prices)
+    public static CommitteeScenario Corrected(LotTerms terms, long total, int edition = Latest, params long[] prices) =>
+        Proposed(terms, total, edition, prices).ConfirmCorrectionOfA().AskA(confirms: true);
+
+    /// <summary>All members have passed A, whose rows give another total. The chair has not decided the correction.</summary>
+    public static CommitteeScenario Proposed(LotTerms terms, long total, int edition, long[] prices)
     {
         var formed = CommitteeScenario.Form(Open(terms, prices), isCleared: false, edition: edition);
         var price = Money.FromYuan(total * 10_000);
@@ -51,11 +55,11 @@ internal static class MemberActScenarios
         {
             Contradictory = [new(Party('A').Value, new() { Sum = price })],
         };
-        var reviewed = formed.When(Actor.Platform, results).DeclareAndElectChair().SubmitReview();
-        var corrected = reviewed.RoomOf(1).Corrected.Single().Price;
-        return reviewed
-            .When(1, new DecideCorrection(formed.Lot.Id, Party('A'), corrected, IsConfirmed: true, "确属算术错误")).AskA(confirms: true);
+        return formed.When(Actor.Platform, results).DeclareAndElectChair().SubmitReview();
     }
+
+    public static CommitteeScenario ConfirmCorrectionOfA(this CommitteeScenario panel) => panel.When(
+        1, new DecideCorrection(panel.Lot.Id, Party('A'), panel.RoomOf(1).Corrected.Single().Price, IsConfirmed: true, "确属算术错误"));
 
     /// <summary>The chair has recorded that A missed its demonstration, and that B and C attended theirs.</summary>
     public static CommitteeScenario Absent(int edition = Latest)

@@ -24,8 +24,14 @@ internal static class PriceCorrectionDecisions
     public static IEnumerable<CorrectedBid> Due(Tender tender, Lot lot)
     {
         var awaited = PriceCorrectionRules.Of(tender, lot).RemoveAll(bid => !IsAwaited(lot, bid));
-        return awaited.IsEmpty || lot.Evaluation!.Seats.Any(seat => seat.Reviewed is null) ? awaited
-            : awaited.ExceptBy(PreliminaryReviewRules.RejectionsOf(tender, lot).Select(one => one.Bidder), bid => bid.Bidder);
+        if (awaited.IsEmpty || lot.Evaluation!.Seats.Any(seat => seat.Reviewed is null))
+        {
+            return awaited;
+        }
+
+        var aboveCeiling = new CorrectionsAboveCeiling(tender, lot);
+        var onOtherGrounds = PreliminaryReviewRules.RejectionsOf(tender, lot).Where(one => !aboveCeiling.Affects(one));
+        return awaited.ExceptBy(onOtherGrounds.Select(one => one.Bidder), bid => bid.Bidder);
     }
 
     public static Refusal? CheckConfirmationRequest(Tender tender, Lot lot, PartyId bidder) =>
