@@ -218,7 +218,7 @@ internal sealed class CommitteeModel(
         var standings = string.Join(' ', deposits?.Standings.Select(one => $"{one.State} {one.Paid}") ?? []);
         Version += Digest.OfUtf8($"{string.Concat(Hints.Select(hint => hint.Fact + hint.Alert.IsUnverified))} {standings}").ToString()[..8];
         BlindWarnings = await blindCheck.Of(this);
-        Version += $"-{BlindWarnings.Files.Length}-{Math.Sign(BlindWarnings.Pending)}";
+        Version += $"-{BlindWarnings.Files.Length}-{Math.Sign(BlindWarnings.Pending)}-{Room.Clarifications.Count(one => one.Until <= Now)}";
         await LoadEvidence(isShown: part is null or "room", cancellation);
         if (Room is { Own: not null, Stage: EvaluationStage.Review, HasComparedBids: true })
         {

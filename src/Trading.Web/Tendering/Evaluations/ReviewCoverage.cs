@@ -10,7 +10,9 @@ namespace Trading.Web.Tendering.Evaluations;
 /// </summary>
 internal sealed class ReviewCoverage(CommitteeModel page)
 {
-    private IEnumerable<PartyId> Priced => page.Room.Bids.Where(bid => bid.Price is not null).Select(bid => bid.Bidder);
+    /// <summary>The bids whose price is known, and not about to be corrected.</summary>
+    private IEnumerable<PartyId> Priced =>
+        page.Room.Bids.Where(bid => bid.Price is not null).Select(bid => bid.Bidder).Except(WithUnacceptedCorrection);
 
     private IEnumerable<PartyId> WithUnacceptedCorrection =>
         page.Room.Corrected.Where(bid => bid.Answer != CorrectionAnswer.Accepted).Select(bid => bid.Bidder);

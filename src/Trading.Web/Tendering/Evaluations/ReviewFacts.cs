@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Evaluation;
 using Trading.Evaluation.Clearing;
 using Trading.Grains.Alerts;
 using Trading.Grains.Clearings;
@@ -27,11 +28,14 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
 {
     private string UnreadFileList => $"{page.LotAddress}/clearing?unread=1";
 
+    /// <summary>The bids whose price changes, unless the documents reject inconsistent bids instead.</summary>
+    private IEnumerable<CorrectedBid> Corrections => page.Room.Corrected.Where(bid => bid.Answer is not null);
+
     public IEnumerable<ReviewFact> Of(ReviewRow row) => row.Checks.SelectMany(check => check switch
     {
         ReviewCheckKinds.Deposit => Deposits(),
         ReviewCheckKinds.Duration => Durations(row),
-        ReviewCheckKinds.Ceiling => Prices(),
+        ReviewCheckKinds.Ceiling => Prices().Concat(CorrectedPrices()),
         ReviewCheckKinds.LowPrice => page.Room.LowPrices.Select(low => new ReviewFact(low.Bidders, texts["报价异常偏低"], true)),
         ReviewCheckKinds.Correction => page.Room.Corrected.Concat(page.Room.Declined ?? []).Select(Of)
             .Concat(Unchecked(SkippedBidCheckAlerts.IsUncheckedBill)).Append(UnreadFiles()).Concat(LeftToRead(check)),
@@ -103,10 +107,20 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
     }
 
     private IEnumerable<ReviewFact> Prices() =>
-        from bid in page.Room.Bids
+        from bid in page.Room.Bids.ExceptBy(Corrections.Select(one => one.Bidder), one => one.Bidder)
         where bid.Price is not null
-        let isAbove = page.Ceiling.Fen > 0 && bid.Price!.Value.Fen > page.Ceiling.Fen
+        let isAbove = IsAboveCeiling(bid.Price!.Value)
         select new ReviewFact([bid.Bidder], isAbove ? texts["{0} 元，超过最高限价", bid.Price!] : $"{bid.Price} {texts["元"]}", isAbove);
+
+    private IEnumerable<ReviewFact> CorrectedPrices() =>
+        from bid in Corrections
+        let isAbove = IsAboveCeiling(bid.Price)
+        let price = isAbove ? texts["{0} 元，超过最高限价", bid.Price] : $"{bid.Price} {texts["元"]}"
+        let origin = bid.Answer == CorrectionAnswer.Accepted
+            ? texts["已修正，开标时为 {0} 元", bid.Read] : texts["修正尚未经投标人确认，开标时为 {0} 元", bid.Read]
+        select new ReviewFact([bid.Bidder], $"{price} · {origin}", isAbove);
+
+    private bool IsAboveCeiling(Money price) => page.Ceiling.Fen > 0 && price > page.Ceiling;
 
     private ReviewFact Of(CorrectedBid bid)
     {
@@ -115,11 +129,14 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
             { IsConfirmed: false } => ($"{bid.Read} → {bid.Price} · {texts["不予修正，以开标报价为准"]}", true),
             { Answer: CorrectionAnswer.Accepted } => (texts["已确认修正为 {0} 元", bid.Price], false),
             { IsConfirmed: true, Answer: CorrectionAnswer.Refused } => (texts["投标人不接受"], true),
+            { IsConfirmed: true } when IsOverdue(bid) => ($"{bid.Read} → {bid.Price} · {texts["没有在限期内答复"]}", true),
             { IsConfirmed: true } => (texts["已审定修正为 {0} 元；投标人不确认的，投标被否决", bid.Price], false),
             _ => (texts["拟修正为 {0} 元；组长审定之后，不必为此写明理由", bid.Price], true),
         };
         return new([bid.Bidder], text, isFlagged) { Cell = bid.Stated.Cells?.FirstOrDefault() };
     }
+
+    private bool IsOverdue(CorrectedBid bid) => page.CorrectionQuestionTo(bid.Bidder)?.Until <= page.Now;
 
     private IEnumerable<ReviewFact> Findings(AlertKind kind) =>
         from alert in page.Room.Findings

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Trading.Demo;
 using Trading.Demo.BidDocuments;
 using Trading.Evaluation;
+using Trading.Evaluation.Bills;
 using Trading.Grains.Evaluations;
 using Trading.Grains.Shell;
 using Trading.Web.Tests.Onsite.Assist;
@@ -63,14 +64,18 @@ public sealed class BidCheckRowTests
     }
 
     [Fact]
-    public async Task The_correction_row_does_not_pass_a_correction_that_only_the_chair_has_confirmed()
+    public async Task The_correction_row_holds_back_an_unaccepted_correction_and_flags_it_after_the_deadline()
     {
         await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
         var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
+        var deadline = DateTimeOffset.MinValue;
         var (bidders, member) = await RunToReview(host, scenario, number => BidPackage.Of(number), async chair =>
         {
             var bid = Assert.Single((await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Corrected);
             await chair.Client.Execute(TenderApiScenario.Id, new DecideCorrection(TenderApiScenario.Lot, bid.Bidder, bid.Price, true, "已对照原件"));
+            await chair.Client.Execute(TenderApiScenario.Id, new AskClarification(
+                TenderApiScenario.Lot, bid.Bidder, "请确认修正后的报价", host.Clock.GetUtcNow().AddMinutes(30), ConfirmsPrice: true));
+            deadline = (await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Clarifications.Single().Until;
         });
         using var session = member;
 
@@ -79,6 +84,33 @@ public sealed class BidCheckRowTests
         Assert.Equal([bidders[1]], row.BiddersWith("已审定修正为"));
         Assert.Equal([bidders[0], bidders[2]], row.Checked);
         Assert.Empty(row.Flagged);
+
+        host.Clock.Advance(deadline - host.Clock.GetUtcNow());
+        var overdue = await Row.Read(member, "law.correction");
+
+        Assert.Equal([bidders[1]], overdue.BiddersWith("没有在限期内答复"));
+        Assert.Equal([bidders[1]], overdue.Flagged);
+    }
+
+    [Fact]
+    public async Task The_price_row_shows_corrected_prices_and_flags_one_above_the_ceiling()
+    {
+        await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
+        var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
+        var (bidders, member) = await RunToReview(host, scenario, number => number switch
+        {
+            1 => Understated(79, 900),
+            2 => Package(80),
+            _ => Understated(85, 300_000),
+        });
+        using var session = member;
+
+        var row = await Row.Read(member, "law.price");
+
+        Assert.Equal([bidders[1]], row.Checked);
+        Assert.Equal([bidders[0]], row.BiddersWith($"{PriceAt(79)} 元 · 修正尚未经投标人确认"));
+        Assert.Equal([bidders[2]], row.BiddersWith($"{PriceAt(85)} 元，超过最高限价"));
+        Assert.Equal([bidders[2]], row.Flagged);
     }
 
     [Fact]
@@ -144,13 +176,14 @@ public sealed class BidCheckRowTests
 
     private static Money PriceAt(int percent) => new(Package(percent).Fen);
 
-    private static BidPackage Package(int percent, params (string Name, byte[] Content)[] others)
-    {
-        var bill = DemoBill.Priced(percent, item => DemoBillErrors.Of(0, item));
-        return new(
-            (long)(bill.Cover.Total.Value!.Value * 100),
-            ViewerSamples.Zip([("已标价工程量清单.xlsx", DemoBill.Workbook(bill)), ("施工组织设计.txt", "分段施工。"u8.ToArray()), .. others]));
-    }
+    private static BidPackage Package(int percent, params (string Name, byte[] Content)[] others) => Package(DemoBill.Priced(percent), others);
+
+    private static BidPackage Understated(int percent, decimal yuan) => Package(
+        DemoBill.Priced(percent, item => item.Name.Text == "沥青混凝土" ? item with { Amount = item.Amount.Value!.Value - yuan } : item), []);
+
+    private static BidPackage Package(ProjectBill bill, (string Name, byte[] Content)[] others) => new(
+        (long)(bill.Cover.Total.Value!.Value * 100),
+        ViewerSamples.Zip([("已标价工程量清单.xlsx", DemoBill.Workbook(bill)), ("施工组织设计.txt", "分段施工。"u8.ToArray()), .. others]));
 
     private static async Task<(List<PartyId> Bidders, BrowserLikeHttpClient Member)> RunToReview(
         CentreHost host, TenderApiScenario scenario, Func<int, BidPackage> packageOf, Func<TestUser, Task>? actAsChair = null)
