@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Trading.Client;
 using Trading.Grains.Shell;
 
 namespace Trading.Demo.Practice;
@@ -100,11 +101,11 @@ internal sealed class PracticeCoordinator(DemoNarrator narrator)
     /// <summary>Refreshes the next step, since visitors may have acted.</summary>
     public async Task RefreshNextStep()
     {
-        if (_runner is { } round && IsIdle && await _clickLock.WaitAsync(TimeSpan.Zero))
+        if (_runner is not null && IsIdle && await _clickLock.WaitAsync(TimeSpan.Zero))
         {
             try
             {
-                _next = await round.Next();
+                await ReadNextStep();
             }
             finally
             {
@@ -229,6 +230,19 @@ internal sealed class PracticeCoordinator(DemoNarrator narrator)
         }
     });
 
+    /// <summary>A visitor with a demo key can lock the robots out, for example by replacing the committee.</summary>
+    private async Task ReadNextStep()
+    {
+        try
+        {
+            _next = _runner is null ? null : await _runner.Next();
+        }
+        catch (CentreRefusedException refusal)
+        {
+            Failure = refusal.Message;
+        }
+    }
+
     /// <summary>
     /// Runs the action of a button click. The click is ignored if the previous click's action is still running.
     /// </summary>
@@ -265,7 +279,7 @@ internal sealed class PracticeCoordinator(DemoNarrator narrator)
             {
                 try
                 {
-                    _next = _runner is null ? null : await _runner.Next();
+                    await ReadNextStep();
                 }
                 finally
                 {

@@ -25,6 +25,8 @@ internal sealed class PracticeTenderHost : IAsyncDisposable
 
     public PracticeCoordinator Guide { get; }
 
+    public required DemoParticipants Cast { get; init; }
+
     public DemoClock Clock { get; }
 
     public Uri Url { get; }
@@ -46,7 +48,7 @@ internal sealed class PracticeTenderHost : IAsyncDisposable
         var participants = await DemoParticipants.Assemble(
             userFactory, await userFactory.LogInExisting("测试安全管理员", "security-administrator.sign", Role.SecurityAdministrator), narrator);
         await PracticeModeSetup.Open(guide, participants, userFactory, clock, narrator, url, app.Lifetime.ApplicationStopping);
-        var host = new PracticeTenderHost(app, guide, clock, url, data, userFactory);
+        var host = new PracticeTenderHost(app, guide, clock, url, data, userFactory) { Cast = participants };
         await host.WaitUntilIdle();
         return host;
     }

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Microsoft.Extensions.DependencyInjection;
 using Trading.Demo;
 using Trading.Demo.Practice;
+using Trading.Grains.Evaluations;
 using Trading.Grains.Records;
 using Trading.Grains.Shell;
 using Trading.Grains.Tenders;
@@ -138,6 +139,21 @@ public sealed class PracticeTests
         Assert.Contains(host.Guide.People.All.Single(role => role.Name == "custodian-3").Person.Name, host.Guide.Next!.English, StringComparison.Ordinal);
         await host.RunToNextStop();
         Assert.Equal(ConfirmStep, host.Guide.Next!.English);
+    }
+
+    [Fact]
+    public async Task The_guide_reports_that_the_robots_are_locked_out_and_a_role_starts_a_new_tender()
+    {
+        await using var host = await PracticeTenderHost.Start();
+        await host.Guide.PrepareJourney(DemoVisitorRole.Expert, CancellationToken.None);
+        var (tender, spare) = (host.Guide.Tender!.Value, host.Cast.Experts[DemoParticipants.Seats]);
+        var member = new CommitteeMember(spare.Certificate.Id, spare.Party, MemberKind.Expert, null);
+        await host.Cast.Organisation.Client.Execute(tender, new ReplaceMember(DemoTenderContext.Lot, 1, member, ReplacementCause.Unable, "因病不能继续"));
+        using var http = new HttpClient { BaseAddress = host.Url };
+
+        Assert.Contains("上一步没有办成", await http.GetStringAsync("demo"), StringComparison.Ordinal);
+        Assert.NotNull(await host.Guide.PrepareJourney(DemoVisitorRole.Bidder, CancellationToken.None));
+        Assert.NotEqual(tender, host.Guide.Tender);
     }
 
     private static Task<MemoryStream> WaitForArchive(DemoPerson person, TenderId tender) =>
