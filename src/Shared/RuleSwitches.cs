@@ -362,7 +362,7 @@ internal readonly struct CommitteeSwitches(int? edition)
     /// <summary>A bid that is rejected over its bidder's answer about its price still counts in the benchmark.</summary>
     public bool KeepsBenchmark => edition >= 13;
 
-    /// <summary>A bid corrected to above the ceiling is rejected for that, even if the members also fail it over its price.</summary>
+    /// <summary>A bid corrected to above the ceiling is rejected for that, even if the members also fail it.</summary>
     public bool KeepsCeilingGround => edition >= 13;
 
     /// <summary>A result whose first place depends on one person's act waits for the supervisor.</summary>

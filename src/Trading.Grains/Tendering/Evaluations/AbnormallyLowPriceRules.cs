@@ -83,7 +83,7 @@ internal static class AbnormallyLowPriceRules
         var rejected =
             from rejection in rejections
             from found in rejection.Grounds
-            where IsLowPriceRejection(pack, found)
+            where IsLowPriceRejection(pack, found) && !CorrectionsAboveCeiling.IsGroundOf(rejection)
             select (rejection.Bidder, Article: found.Source);
         var low =
             from finding in isScored ? Compare(tender, lot, rejections) : []

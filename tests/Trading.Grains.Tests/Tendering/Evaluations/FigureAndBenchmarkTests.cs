@@ -73,13 +73,15 @@ public sealed class FigureAndBenchmarkTests
     [InlineData("law.correction", false)]
     [InlineData("law.price", false)]
     [InlineData("law.price", true)]
-    public void A_correction_above_the_ceiling_leaves_the_benchmark_if_the_members_also_fail_it(string ground, bool accepts)
+    [InlineData("law.response", true, "stage detailed_review law.response|")]
+    public void A_correction_above_the_ceiling_leaves_the_benchmark_if_the_members_also_fail_it(string ground, bool accepts, string stage = "")
     {
-        var end = FailA(Corrected(TermsOf(""), 1300, Latest, Prices).AnswerOfA(accepts), ground).EndReview().CompleteReport();
+        var end = FailA(Corrected(TermsOf(stage), 1300, Latest, Prices).AnswerOfA(accepts), ground).EndReview().CompleteReport();
 
         Assert.Equal("DCBE", end.Order());
-        var found = end.Evaluation.Review!.Rejections.Single().Grounds.Single(one => one.Ground == "law.price");
-        Assert.Contains("高于最高投标限价", found.Reasons.Single(), StringComparison.Ordinal);
+        var grounds = end.Evaluation.Review!.Rejections.Single().Grounds;
+        Assert.Equal([(ground, 5), ("law.price", 0)], grounds.Select(one => (one.Ground, one.For.Length)));
+        Assert.Contains("高于最高投标限价", grounds[1].Reasons.Single(), StringComparison.Ordinal);
         VerifyArchives(end.Play);
     }
 
