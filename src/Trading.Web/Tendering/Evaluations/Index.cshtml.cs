@@ -166,15 +166,22 @@ internal sealed class CommitteeModel(
     /// Whether the rejections would leave so few bids that the committee must state whether there is still enough
     /// competition (评标委员会和评标方法暂行规定 第二十七条).
     /// </summary>
-    public bool MustArgue =>
-        Room.Talks is { } talks
-            ? Room.Bids.Select(bid => bid.Bidder)
-                .Except(Room.Rejections.Select(one => one.Bidder))
-                .Count() < talks.Fewest
-            : Room.Entering is not { IsEmpty: false }
-                && !Pack.Check(
-                    EvaluationThresholdIds.CompetingBids,
-                    Room.Bids.ExceptBy(Room.Rejections.Select(one => one.Bidder), bid => bid.Bidder).Count()).IsKept;
+    public bool MustArgue => Room.Talks is { } talks
+        ? ConformingCount < talks.Fewest
+        : Room.Entering is not { IsEmpty: false } && !Pack.Check(EvaluationThresholdIds.CompetingBids, ConformingCount).IsKept;
+
+    /// <summary>
+    /// The corrections whose bidders let the deadline pass. Closing the review rejects these bids, but the room's view does
+    /// not depend on the time and so does not list them.
+    /// </summary>
+    public IEnumerable<CorrectedBid> OverdueCorrections =>
+        from bid in Room.Corrected
+        let requests = Room.Clarifications.Where(one => one.IsVoid is null && one.Bidder == bid.Bidder && one.Corrected == bid.Price)
+        where bid.Answer == CorrectionAnswer.None && requests.Any() && requests.All(one => one.Answer is not null || one.Until <= Now)
+        select bid;
+
+    private int ConformingCount => Room.Bids.Select(bid => bid.Bidder)
+        .Except(Room.Rejections.Select(one => one.Bidder)).Except(OverdueCorrections.Select(bid => bid.Bidder)).Count();
 
     private EvaluationRulePack Pack => EvaluationRulePack.For(Rules.Kind);
 

@@ -28,6 +28,8 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
 {
     private string UnreadFileList => $"{page.LotAddress}/clearing?unread=1";
 
+    private HashSet<PartyId> Overdue => field ??= [.. page.OverdueCorrections.Select(bid => bid.Bidder)];
+
     /// <summary>The bids whose price changes, unless the documents reject inconsistent bids instead.</summary>
     private IEnumerable<CorrectedBid> Corrections => page.Room.Corrected.Where(bid => bid.Answer is not null);
 
@@ -129,14 +131,12 @@ internal sealed class ReviewFacts(CommitteeModel page, PageLocalizer texts)
             { IsConfirmed: false } => ($"{bid.Read} → {bid.Price} · {texts["不予修正，以开标报价为准"]}", true),
             { Answer: CorrectionAnswer.Accepted } => (texts["已确认修正为 {0} 元", bid.Price], false),
             { IsConfirmed: true, Answer: CorrectionAnswer.Refused } => (texts["投标人不接受"], true),
-            { IsConfirmed: true } when IsOverdue(bid) => ($"{bid.Read} → {bid.Price} · {texts["没有在限期内答复"]}", true),
+            { IsConfirmed: true } when Overdue.Contains(bid.Bidder) => ($"{bid.Read} → {bid.Price} · {texts["没有在限期内答复"]}", true),
             { IsConfirmed: true } => (texts["已审定修正为 {0} 元；投标人不确认的，投标被否决", bid.Price], false),
             _ => (texts["拟修正为 {0} 元；组长审定之后，不必为此写明理由", bid.Price], true),
         };
         return new([bid.Bidder], text, isFlagged) { Cell = bid.Stated.Cells?.FirstOrDefault() };
     }
-
-    private bool IsOverdue(CorrectedBid bid) => page.CorrectionQuestionTo(bid.Bidder)?.Until <= page.Now;
 
     private IEnumerable<ReviewFact> Findings(AlertKind kind) =>
         from alert in page.Room.Findings

@@ -64,13 +64,16 @@ public sealed class BidCheckRowTests
     }
 
     [Fact]
-    public async Task The_correction_row_holds_back_an_unaccepted_correction_and_flags_it_after_the_deadline()
+    public async Task An_unaccepted_correction_is_held_back_and_after_its_deadline_is_flagged_and_counted_as_rejected()
     {
         await using var host = await CentreHost.StartNew("--Parsers:OcrWorkers=0");
         var scenario = new TenderApiScenario(host) { Bill = DemoBill.Published() };
         var deadline = DateTimeOffset.MinValue;
-        var (bidders, member) = await RunToReview(host, scenario, number => BidPackage.Of(number), async chair =>
+        IReadOnlyList<TestUser> members = [];
+        var (bidders, member) = await RunToReview(host, scenario, number => BidPackage.Of(number), async committee =>
         {
+            members = committee;
+            var chair = committee[0];
             var bid = Assert.Single((await chair.Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot)).Corrected);
             await chair.Client.Execute(TenderApiScenario.Id, new DecideCorrection(TenderApiScenario.Lot, bid.Bidder, bid.Price, true, "已对照原件"));
             await chair.Client.Execute(TenderApiScenario.Id, new AskClarification(
@@ -90,6 +93,17 @@ public sealed class BidCheckRowTests
 
         Assert.Equal([bidders[1]], overdue.BiddersWith("没有在限期内答复"));
         Assert.Equal([bidders[1]], overdue.Flagged);
+
+        foreach (var reviewer in members)
+        {
+            await reviewer.Client.Review(TenderApiScenario.Id, TenderApiScenario.Lot);
+        }
+
+        using var chairSession = await BrowserLikeHttpClient.Of(host, members[0]);
+        var room = await chairSession.Read($"{Lot}/evaluation");
+
+        Assert.Contains("没有在限期内确认修正后的报价", Assert.Single(room.QuerySelectorAll("[data-overdue]")).TextContent, StringComparison.Ordinal);
+        Assert.NotNull(room.QuerySelector("[data-name='competition.reasons']"));
     }
 
     [Fact]
@@ -186,7 +200,7 @@ public sealed class BidCheckRowTests
         ViewerSamples.Zip([("已标价工程量清单.xlsx", DemoBill.Workbook(bill)), ("施工组织设计.txt", "分段施工。"u8.ToArray()), .. others]));
 
     private static async Task<(List<PartyId> Bidders, BrowserLikeHttpClient Member)> RunToReview(
-        CentreHost host, TenderApiScenario scenario, Func<int, BidPackage> packageOf, Func<TestUser, Task>? actAsChair = null)
+        CentreHost host, TenderApiScenario scenario, Func<int, BidPackage> packageOf, Func<IReadOnlyList<TestUser>, Task>? actAsCommittee = null)
     {
         await scenario.Publish();
         host.Clock.Advance(TimeSpan.FromHours(2));
@@ -201,7 +215,7 @@ public sealed class BidCheckRowTests
         var committee = await new AwardApiScenario(scenario).RunToCommittee(bidders[0], "review_bids");
         await Eventually.WaitFor("bid checking", async () =>
             await committee[1].Client.Evaluation(TenderApiScenario.Id, TenderApiScenario.Lot) is { AwaitsClearing: false } room ? room : null);
-        await (actAsChair?.Invoke(committee[0]) ?? Task.CompletedTask);
+        await (actAsCommittee?.Invoke(committee) ?? Task.CompletedTask);
         await host.WaitUntilIdle();
         return (bidders.ConvertAll(bidder => bidder.Party), await BrowserLikeHttpClient.Of(host, committee[1]));
     }
