@@ -12,7 +12,9 @@ namespace Trading.Demo;
 /// <summary>The context that demo steps share: the tender, participants, clock and polling helpers.</summary>
 internal sealed record DemoTenderContext(TenderId Id, DemoParticipants Cast, DemoClock Clock, DemoNarrator Story, Entropy Entropy, Uri Centre)
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
+    /// <summary>The longest wait for one step of the platform. An emulated processor needs more than the default.</summary>
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(
+        byte.TryParse(Environment.GetEnvironmentVariable("TRADING_DEMO_WAIT_MINUTES"), out var minutes) && minutes > 0 ? minutes : 2);
 
     private static readonly AsyncLocal<string?> Expected = new();
 
